@@ -57,12 +57,17 @@ test("the way back to a lesson survives further detours and a reload", async ({ 
   await page.locator("[data-part=slow-follower]").waitFor();
   expect(await back.count()).toBe(0);
 
+  // Only an answer makes the lessons the learner's path.
+  await page.evaluate(() => (window.location.hash = "#/lesson/write-path"));
+  const answer = page.locator("[data-mode=question]:not([data-seeking]) [data-answer]").first();
+  while (!(await answer.isVisible())) await page.keyboard.press("PageDown", { delay: 100 });
+  await answer.click();
   await page.evaluate(() => (window.location.hash = "#/lesson/write-path/end"));
   await page.getByRole("link", { name: "Next lesson" }).click();
   await page.locator("[data-part=four]").waitFor();
   expect(await back.count()).toBe(0);
   await choose(/^Main menu/, "Course");
-  await page.locator("[data-course-item=majority][aria-current]").waitFor();
+  await page.locator("[data-course-item=write-path][aria-current]").waitFor();
   expect(await axeFindings(page)).toEqual([]);
   await close();
 });

@@ -34,7 +34,7 @@ async function finishDrill(page: Page): Promise<void> {
     await choice.click();
     await page.locator("[data-next]").click();
   }
-  await page.locator("main [data-onward]").click();
+  await leave(page);
 }
 
 async function finishProblems(page: Page): Promise<void> {
@@ -56,7 +56,14 @@ async function pressOnward(page: Page): Promise<void> {
     await next.waitFor();
     if (!(await onward.isVisible())) await next.dispatchEvent("click");
   }
-  await onward.click();
+  await leave(page);
+}
+
+/** The main button stays until the next page has loaded, and must not be taken for that page's. */
+async function leave(page: Page): Promise<void> {
+  const button = await page.locator("[data-onward]").elementHandle();
+  await button?.click();
+  await button?.waitForElementState("hidden");
 }
 
 /** Does a stop, and presses the main button at its end. */

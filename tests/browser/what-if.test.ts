@@ -6,7 +6,7 @@ import { CRASHED_IN_WRITE, prepare, SERVING } from "./core";
 import { crowdSweeps } from "./crowded-sweep";
 import { test } from "./fixtures";
 import { axeFindings, sideways, SIZES, waitFor } from "./harness";
-import { opened } from "./reader";
+import { download, opened } from "./reader";
 
 const sweepDone = (page: Page): Promise<void> => page.locator("[data-sweep=done]").waitFor();
 const sliderOf = (page: Page): Locator => page.getByRole("dialog").getByRole("slider");
@@ -117,9 +117,15 @@ test("every syncLimit has a point and a row, and its run replaces the story", as
   expect(await shapeOf(points.first())).not.toBe(await shapeOf(points.last()));
   expect(await axeFindings(page, { within: "dialog" })).toEqual([]);
 
-  expect(await page.locator("[data-edge]").allTextContents()).toEqual([
-    expect.stringMatching(/from \d/),
-  ]);
+  expect(await page.locator("[data-conclusion]").innerText()).toContain("when the faults begin");
+
+  await page.getByRole("dialog").getByRole("button", { name: "Share" }).click();
+  const table = (await download(page, "Table (.csv)")).toString().trim().split("\r\n");
+  expect(table.length).toBe((await points.count()) + 1);
+  expect(table[0]).toContain("syncLimit");
+  const picture = await download(page, "PNG image");
+  expect(picture.readUInt32BE(16)).toBeGreaterThan(picture.readUInt32BE(20));
+  await page.keyboard.press("Escape");
 
   await points.first().click();
   await page.keyboard.press("ArrowRight");

@@ -1,5 +1,5 @@
 // Prints lessons as they play, reports their defects and writes their `card.json`.
-// See docs/reference/lessons.md.
+// See docs/develop/lessons.md.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";

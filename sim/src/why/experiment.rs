@@ -5,7 +5,7 @@ use zablab_core::types::MonoTime;
 use zablab_core::wire::client::OpCode;
 
 use super::plan::{Moment, Plan};
-use super::reading::{Reading, observe};
+use super::reading::Reading;
 use super::rerun::{Progress, Rerun};
 use super::simulation::Simulation;
 use crate::frames::Query;

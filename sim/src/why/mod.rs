@@ -2,9 +2,9 @@
 //! without one action.
 //!
 //! `plan` turns a run into timed operations, `rerun` repeats some of them, `reading` asks the
-//! harm's query, and `strategy` chooses the experiments. The endings themselves are part of the lab's
-//! frames. [`sweep`] uses the same plans and reruns to try a fault at every moment, or a setting
-//! with every value.
+//! harm's query, and `strategy` chooses the experiments. The endings themselves are part of the
+//! lab's frames. [`sweep`] uses the same plans and reruns to try a fault at every moment, or a
+//! setting with every value.
 
 mod account;
 mod causes;

@@ -14,6 +14,7 @@ const PAGES = [
   "index",
   "rules",
   "recipes",
+  "misconceptions",
   "search",
 ] as const;
 type LearnPage = (typeof PAGES)[number];

@@ -9,7 +9,7 @@
   import Search from "./search/Search.svelte";
   import { loadArticles } from "./texts";
 
-  type Page = "search" | "glossary" | "index" | "rules" | "recipes";
+  type Page = "search" | "glossary" | "index" | "rules" | "recipes" | "misconceptions";
   /** `anchor` names the entry to scroll to. */
   type Props = { page: Page; anchor?: string | undefined };
   let { page, anchor = "" }: Props = $props();
@@ -32,6 +32,8 @@
     <Lazy load={loadRecipes}>
       {#snippet children([{ default: Recipes }, texts])}<Recipes {texts} {anchor} />{/snippet}
     </Lazy>
+  {:else if page === "misconceptions"}
+    <LazyComponent load={() => import("./Misconceptions.svelte")} {anchor} />
   {:else if page === "rules"}
     <LazyComponent load={() => import("./Rules.svelte")} />
   {:else if page === "index"}

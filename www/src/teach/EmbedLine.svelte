@@ -4,7 +4,7 @@
   import { cardOf, type LessonId } from "../course/lesson/catalogue";
   import { embedCode, isHosted, linkTo } from "../ui/share-link-and-embed-code";
   import Code from "../manual/Code.svelte";
-  import type { LoadedLesson } from "./misconception-steps";
+  import type { LoadedLesson } from "../manual/misconception-steps";
 
   let { lessons }: { lessons: readonly LoadedLesson[] } = $props();
 

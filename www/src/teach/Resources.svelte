@@ -6,13 +6,13 @@
   import RichText from "../course/lesson/RichText.svelte";
   import { currentLanguage, t } from "../i18n/t.svelte";
   import LessonLink from "../manual/LessonLink.svelte";
+  import { loadAllLessons } from "../manual/misconception-steps";
   import { loadArticles } from "../manual/texts";
   import Lazy from "../ui/Lazy.svelte";
-  import { correctionsOf, loadAllLessons } from "./misconception-steps";
   import EmbedLine from "./EmbedLine.svelte";
   import ExerciseAnswers from "./ExerciseAnswers.svelte";
 
-  type Part = "tools" | "embed" | "misconceptions" | "discussion" | "exercises";
+  type Part = "tools" | "embed" | "discussion" | "exercises";
 
   /** The tools that are not in the lab itself. */
   const TOOL_ROUTES: Record<string, string> = {
@@ -43,29 +43,6 @@
 {#snippet embed()}
   <Lazy load={loadAllLessons}>
     {#snippet children(lessons)}<EmbedLine {lessons} />{/snippet}
-  </Lazy>
-{/snippet}
-
-{#snippet misconceptions()}
-  <p class="muted">{t("teach.misconceptions.about")}</p>
-  <Lazy load={() => Promise.all([loadArticles("misconceptions"), loadAllLessons()])}>
-    {#snippet children([texts, lessons])}
-      <dl>
-        {#each texts as text (text.key)}
-          <div class="ref-row">
-            <dt>{t("teach.quote", { text: text[language].title })}</dt>
-            <dd>
-              {text[language].paragraphs[0]}
-              <div class="ref-links">
-                {#each correctionsOf(lessons, Number(text.key)) as link (link.id)}
-                  <LessonLink {...link} />
-                {/each}
-              </div>
-            </dd>
-          </div>
-        {/each}
-      </dl>
-    {/snippet}
   </Lazy>
 {/snippet}
 
@@ -105,8 +82,8 @@
 
 <section class="ref-card">
   <h2>{t("teach.resources")}</h2>
+  <p><a href="#/learn/misconceptions">{t("ref.misconceptions")}</a></p>
   {@render fold("tools", tools)}
-  {@render fold("misconceptions", misconceptions)}
   {@render fold("discussion", discussion)}
   {@render fold("exercises", answers)}
   {@render fold("embed", embed)}

@@ -1,6 +1,6 @@
 <!-- `#/learn/teach` with its `add/RUN`, `edit/DRAFT[/homework]` and `notes/NAME`, and `#/learn/handout/NAME`. -->
 <script lang="ts">
-  import { parseLinkQuery } from "../engine/model/storage/share-link-query";
+  import { droppedIn, parseLinkQuery } from "../engine/model/storage/share-link-query";
   import { t } from "../i18n/t.svelte";
   import "../manual/reference.css";
   import { sweepIn, withSweep } from "../lab/what-if/sweep-query";
@@ -30,7 +30,14 @@
     const [source] = action === "add" ? findRunLinks(name) : [];
     const title = parseLinkQuery(window.location.hash).title ?? "";
     if (source === undefined) return undefined;
-    return { is: "run", title, source: withSweep(source, sweepIn(window.location.hash)) };
+    const { hash } = window.location;
+    const dropped = droppedIn(hash);
+    return {
+      is: "run",
+      title,
+      source: withSweep(source, sweepIn(hash)),
+      ...(dropped && { dropped }),
+    };
   });
 
   $effect(() => {

@@ -21,6 +21,7 @@ export const SECTIONS = {
     index: "#/learn/index",
     rules: "#/learn/rules",
     recipes: "#/learn/recipes",
+    misconceptions: "#/learn/misconceptions",
     legend: "#/pieces",
     search: "#/learn/search",
   },

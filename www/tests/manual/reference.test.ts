@@ -17,7 +17,7 @@ import {
 } from "../../src/manual/scenarios";
 import { loadTopicTexts } from "../../src/manual/load-scenario-texts";
 import { scriptOf } from "../../src/manual/scripts";
-import { loadAllLessons, correctionsOf } from "../../src/teach/misconception-steps";
+import { loadAllLessons, correctionsOf } from "../../src/manual/misconception-steps";
 import { TEXTS, loadArticles } from "../../src/manual/texts";
 import { currentId } from "../../src/ui/old-ids";
 import { thinned } from "../support/part";

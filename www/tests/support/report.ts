@@ -1,7 +1,7 @@
 // Marks pasted codes as the marking page does, for students who all have the same variants.
 import { ledgerOf } from "../../src/teach/marking/class-ledger";
 import { membersOf } from "../../src/teach/marking/class-members";
-import type { Cell } from "../../src/teach/marking/csv-encoding";
+import type { Cell } from "../../src/ui/csv-encoding";
 import { rowsOf } from "../../src/teach/marking/find-codes-in-rows";
 import { reportOf } from "../../src/teach/marking/marks-csv";
 import { markStudent } from "../../src/teach/marking/student-marks";

@@ -11,7 +11,7 @@ import { commonMistakes } from "../../src/teach/marking/common-mistakes";
 import { modelAnswer } from "../../src/teach/marking/model-answer";
 import { keepAsDraft, listDrafts } from "../../src/teach/playlist/drafts";
 import { findReady, loadReadyTexts } from "../../src/teach/ready/lectures";
-import { formatCsv } from "../../src/teach/marking/csv-encoding";
+import { formatCsv } from "../../src/ui/csv-encoding";
 import { Gradebook } from "../../src/teach/marking/gradebook";
 import { loadSolutions, saveSolutions } from "../../src/teach/marking/solution-cache";
 import { encodeHandIn } from "../../src/teach/playlist/hand-in-code";

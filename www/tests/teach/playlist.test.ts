@@ -11,7 +11,7 @@ import { readTextFile } from "../../src/engine/model/storage/run-file";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
 import { armor } from "../../src/teach/playlist/code-encoding";
-import { formatCsv } from "../../src/teach/marking/csv-encoding";
+import { formatCsv } from "../../src/ui/csv-encoding";
 import {
   createDraft,
   deleteDraft,

@@ -1,5 +1,5 @@
 // Builds the texts of a lesson's short version. `short.LANGUAGE.md` lists its steps, and has only
-// the lines that differ from the lesson's own text (docs/reference/lessons.md).
+// the lines that differ from the lesson's own text (docs/develop/lessons.md).
 import { LANGUAGES } from "../../src/i18n/language.ts";
 
 type Files = Record<string, string>;

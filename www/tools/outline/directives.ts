@@ -1,4 +1,4 @@
-// The directives that give a scenario or a challenge its place (docs/reference/lessons.md).
+// The directives that give a scenario or a challenge its place (docs/develop/lessons.md).
 
 /** The directives of a scenario that the outline reads. The others describe its pictures. */
 export const SCENARIO_DIRECTIVE = /^@(row|merged|lesson|after|opens|obsolete)( |$)/;

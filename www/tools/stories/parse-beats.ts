@@ -1,4 +1,4 @@
-// Parses a screen's `@beat` lines. The format is described in docs/reference/lessons.md.
+// Parses a screen's `@beat` lines. The format is described in docs/develop/lessons.md.
 import {
   BEAT_VIEWS,
   type EventSelector,

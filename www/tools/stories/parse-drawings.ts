@@ -1,4 +1,4 @@
-// Parses a story's `@draw` and `=` lines. The format is described in docs/reference/lessons.md.
+// Parses a story's `@draw` and `=` lines. The format is described in docs/develop/lessons.md.
 import { type Drawing, LANE_KINDS } from "../../src/course/stories/drawing-declaration";
 import type { HostLabel } from "../../src/course/stories/scenario-text";
 import type { Host } from "../../src/engine/types";

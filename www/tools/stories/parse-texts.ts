@@ -1,5 +1,5 @@
 // Parses the texts of a topic's scenarios, `lessons/scenarios/TOPIC/{en,zh-CN}.md`. The format is
-// described in docs/reference/lessons.md.
+// described in docs/develop/lessons.md.
 import { NO_PATH } from "../../src/engine/model/commands/selection-state.svelte";
 import { parseQuestion, parseTopic } from "../../src/engine/model/reruns/parse-topic";
 import type { Language } from "../../src/i18n/language";

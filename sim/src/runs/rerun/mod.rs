@@ -3,8 +3,8 @@
 //! Revisions 1 to 3 had rules for differing member lists and damaged logs that ZooKeeper lacks, and
 //! revisions 1 to 4 had rules for `reconfig`. A run that used one cannot be replayed, so its
 //! actions are performed again on today's protocol. So are those of a run that met a fault which
-//! has been corrected in revision 4. All other runs keep their revision. See
-//! `docs/reference/formats.md`.
+//! has been corrected in revision 4. All other runs keep their revision. The README in this
+//! directory lists the situations.
 
 pub(crate) mod corrections;
 pub(crate) mod corrections_since_0_3;

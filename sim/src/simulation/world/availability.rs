@@ -45,7 +45,7 @@ impl World {
     /// Returns a leader and the synchronized learners that it can reach.
     pub(crate) fn supporters(&self, leader: ServerId) -> Vec<ServerId> {
         let mut supporters = Vec::new();
-        for learner in self.process_of(leader).map_or(Vec::new(), |it| it.view().learners) {
+        for learner in self.process_of(leader).map_or(Vec::new(), |it| it.learners()) {
             if learner.synced {
                 supporters.extend(self.server_behind(learner.sid, leader));
             }

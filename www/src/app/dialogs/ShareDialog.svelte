@@ -48,6 +48,7 @@
   let range = $state<DiagramRange>();
   let mode = $state<"story" | "run" | "exercise">(untrack(() => storyAddress) ? "story" : "run");
   let fragment = $state("");
+  let showsGif = $state(false);
   let isScriptInexact = $state(false);
   let error = $state("");
   let failedExport = $state.raw<(() => Promise<void>) | null>(null);
@@ -181,7 +182,11 @@
       {#if link}<a href={link} target="_blank" rel="noopener">{t("share.newTab")}</a>{/if}
     </p>
     {#if fragment}
-      <p><a href={addToPlaylistAddress(fragment, title)}>{t("share.toPlaylist")}</a></p>
+      <p>
+        <a href={addToPlaylistAddress(fragment, title, workspace.droppedStops)}>
+          {t("share.toPlaylist")}
+        </a>
+      </p>
     {/if}
   </section>
   <section>
@@ -206,7 +211,19 @@
     <div class="row flex-row">
       {@render save(t("share.png"), () => saveImage("png"))}
       {@render save(t("share.svg"), () => saveImage("svg"))}
+      {#if view === "servers" && !lab.futureHidden}
+        <button class="button" aria-expanded={showsGif} onclick={() => (showsGif = !showsGif)}>
+          <Icon name="play" size={12} />{t("share.gif")}
+        </button>
+      {/if}
     </div>
+    {#if view === "servers" && showsGif}
+      <Lazy load={() => import("../../lab/export/SaveGif.svelte")}>
+        {#snippet children({ default: SaveGif })}
+          <SaveGif {lab} {title} bind:dropped={workspace.droppedStops} />
+        {/snippet}
+      </Lazy>
+    {/if}
   </section>
   <section>
     <h3>{t("share.files")}</h3>

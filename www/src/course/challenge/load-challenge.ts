@@ -1,4 +1,4 @@
-// Loads a challenge's directory, which has the format of a lesson (docs/reference/lessons.md).
+// Loads a challenge's directory, which has the format of a lesson (docs/develop/lessons.md).
 import { type LessonContent, lessonOf } from "../lesson/steps";
 
 const directories = import.meta.glob<Record<string, string>>("./*/en.md", {

@@ -1,4 +1,4 @@
-// The lessons of the course, and the loading of their files (docs/reference/lessons.md).
+// The lessons of the course, and the loading of their files (docs/develop/lessons.md).
 import type { Phase } from "../../engine/types";
 import type { Language } from "../../i18n/language";
 import { fetchLessonFiles } from "./fetch-lesson";

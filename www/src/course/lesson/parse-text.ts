@@ -1,4 +1,4 @@
-// Parses a lesson's text, `lessons/course/*/<language>.md` (docs/reference/lessons.md).
+// Parses a lesson's text, `lessons/course/*/<language>.md` (docs/develop/lessons.md).
 import { applyDirective, type Directives, noDirectives } from "./directives";
 
 /** Material that stands beside the stage. The first row of a table is its head. */

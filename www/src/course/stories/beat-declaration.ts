@@ -1,4 +1,4 @@
-// What an author's `@beat` line selects. The format is described in docs/reference/lessons.md.
+// What an author's `@beat` line selects. The format is described in docs/develop/lessons.md.
 import type { Language } from "../../i18n/language";
 import type { RichPart } from "../../i18n/parts";
 

@@ -1,4 +1,4 @@
-// What a story's `@draw` lines declare. The format is described in docs/reference/lessons.md.
+// What a story's `@draw` lines declare. The format is described in docs/develop/lessons.md.
 import type { Host } from "../../engine/types";
 
 export const LANE_KINDS = [

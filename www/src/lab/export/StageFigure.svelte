@@ -8,8 +8,8 @@
   import { hiddenAt } from "../../stage/ensemble/detail-levels";
   import Stage from "../../stage/ensemble/Stage.svelte";
 
-  type Props = { lab: LabView; picture: Picture; focus: ReadonlySet<Host>; look: Look };
-  let { lab, picture, focus, look }: Props = $props();
+  type Props = { lab: LabView; picture: Picture; focus?: ReadonlySet<Host>; look: Look };
+  let { lab, picture, focus = new Set(), look }: Props = $props();
 </script>
 
 <Stage
@@ -22,7 +22,7 @@
   viewpoint={look.viewpoint}
   {focus}
   path={lab.shownPath}
-  truncated={truncatedAt(lab, lab.position)}
+  truncated={truncatedAt(lab, picture.cursor.position)}
   bugs={lab.bugs}
   onselect={() => false}
   reduced

@@ -6,6 +6,7 @@ import { t } from "../../i18n/t.svelte";
 import type { LabView } from "../../engine/model/api";
 import { messageName } from "../../stage/pieces/message";
 import { actionLabel } from "../timeline/action-label";
+import { firstOwnAction } from "../transcript/stops";
 
 /** The position from which the image runs to the cursor, or the diagram as it is on screen. */
 export type DiagramRange = number | "screen";
@@ -20,7 +21,9 @@ export function diagramRanges(
   const record = lab.recording?.record;
   const starts = record ? startsBefore(record, lab.position) : [];
   const timeOf = (position: number): number => lab.frameAt(position)?.at_us ?? 0;
-  const first = record ? defaultStart(record, starts) : 0;
+  const own = record ? firstOwnAction(record, lab.position) : 0;
+  const ownStart = own > 0 ? starts.find(({ position }) => position >= own) : undefined;
+  const first = ownStart?.position ?? (record ? defaultStart(record, starts) : 0);
   const from = timeOf(first) === 0 ? 0 : first;
   const describe = (start: Start): string => {
     if (!("request" in start)) {

@@ -7,11 +7,19 @@ import { wrapText } from "./line-breaks";
 import type { Drawing } from "./element-to-svg";
 import { escapeXml, SANS_FONTS } from "./xml";
 
-export type ImageText = { warning: string; caption: string; time: string; language: string };
+export type ImageText = {
+  warning: string;
+  caption: string;
+  time: string;
+  language: string;
+  /** The captions of all frames of an animation. Each frame has room for the longest. */
+  captions?: readonly string[];
+};
 
 const MARGIN = 22;
 const PADDING = 16;
 const FONT = { size: 19, lineHeight: 26, weight: 600 };
+const TIME_WIDTH = 100;
 const PNG_SCALE = 2;
 
 /** Returns an SVG document with the known-bug warning above the drawing and the caption below. */
@@ -19,10 +27,13 @@ export function composeImage(drawing: Drawing, text: ImageText, paint: Paint): D
   const { width } = drawing;
   const widthOf = (line: string): number => estimate(line, FONT.size, FONT.weight);
   const warning = wrapText(text.warning, width - 2 * MARGIN, widthOf);
-  const caption = wrapText(text.caption, width - 3 * MARGIN - widthOf(text.time), widthOf);
+  const wrap = (caption: string): string[] =>
+    wrapText(caption, width - 3 * MARGIN - TIME_WIDTH, widthOf);
+  const caption = wrap(text.caption);
+  const rows = Math.max(1, caption.length, ...(text.captions ?? []).map((one) => wrap(one).length));
   const top = warning.length > 0 ? PADDING + warning.length * FONT.lineHeight : 0;
   const bottom = top + drawing.height;
-  const height = bottom + 2 * PADDING + Math.max(1, caption.length) * FONT.lineHeight;
+  const height = bottom + 2 * PADDING + rows * FONT.lineHeight;
 
   const band = (y: number, size: number, color: string): string =>
     `<rect y="${y}" width="${width}" height="${size}"${paint("fill", `var(--${color})`)}/>`;
@@ -53,27 +64,39 @@ export function composeImage(drawing: Drawing, text: ImageText, paint: Paint): D
 
 export const encodeSvg = (svg: string): Blob => new Blob([svg], { type: "image/svg+xml" });
 
-export async function encodePng({ svg, width, height }: Drawing): Promise<Blob> {
-  const style = `<style>${await inlineFonts()}</style>`;
-  const url = URL.createObjectURL(encodeSvg(svg.replace("</title>", () => `</title>${style}`)));
+export async function encodePng(drawing: Drawing): Promise<Blob> {
+  const { canvas } = await rasterize(drawing, await inlineFonts(), PNG_SCALE);
+  const png = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, "image/png"));
+  if (!png) throw new Error("the browser cannot encode the image as PNG");
+  return png;
+}
+
+/** Paints an image on a new canvas. `fonts` is the result of `inlineFonts`. */
+export async function rasterize(
+  { svg, width, height }: Drawing,
+  fonts: string,
+  scale: number,
+): Promise<CanvasRenderingContext2D> {
+  const styled = svg.replace("</title>", () => `</title><style>${fonts}</style>`);
+  const url = URL.createObjectURL(encodeSvg(styled));
   try {
     const image = new Image();
     image.src = url;
     await image.decode();
     const canvas = document.createElement("canvas");
-    canvas.width = width * PNG_SCALE;
-    canvas.height = height * PNG_SCALE;
-    canvas.getContext("2d")?.drawImage(image, 0, 0, canvas.width, canvas.height);
-    const png = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, "image/png"));
-    if (!png) throw new Error("the browser cannot encode the image as PNG");
-    return png;
+    canvas.width = width * scale;
+    canvas.height = height * scale;
+    const context = canvas.getContext("2d", { willReadFrequently: true });
+    if (!context) throw new Error("the browser cannot draw an image of this size");
+    context.drawImage(image, 0, 0, canvas.width, canvas.height);
+    return context;
   } finally {
     URL.revokeObjectURL(url);
   }
 }
 
 /** Returns the page's `@font-face` rules with data URLs, because an SVG image cannot load files. */
-async function inlineFonts(): Promise<string> {
+export async function inlineFonts(): Promise<string> {
   const ownPrefix = window.zablabFile ? "blob:" : window.location.origin;
   const rules = [...document.styleSheets]
     .filter(({ href }) => href === null || href.startsWith(ownPrefix))

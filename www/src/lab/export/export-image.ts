@@ -1,5 +1,5 @@
 // Exports the current step as an image, and the narration as text.
-import { flushSync, mount, tick, unmount } from "svelte";
+import { mount } from "svelte";
 
 import { bugWarning } from "../../i18n/bugs";
 import { captionOf } from "../../i18n/caption";
@@ -10,10 +10,11 @@ import type { LabView } from "../../engine/model/api";
 import type { Picture } from "../../engine/model/picture/picture";
 import { lookOf } from "../../stage/ensemble/export-appearance";
 import type { StageView } from "../../ui/views";
-import { createPaint, type Paint } from "./colors";
+import { createPaint } from "./colors";
 import { composeImage, encodePng, encodeSvg } from "./encode-svg-png";
 import { type DiagramRange, diagramRanges } from "./diagram-ranges";
-import { type Drawing, snapshot } from "./element-to-svg";
+import { snapshot } from "./element-to-svg";
+import { contentOf, withOffScreen } from "./off-screen";
 import StageFigure from "./StageFigure.svelte";
 
 export { transcriptText } from "./transcript";
@@ -36,9 +37,9 @@ export async function exportImage(
   const visible = from === "screen" && onScreen ? contentOf(onScreen) : null;
   const drawing = visible
     ? snapshot(visible, paint)
-    : await renderOffScreen(
+    : await withOffScreen(
         (target) => mountView(lab, picture, view, from === "screen" ? 0 : from, target),
-        paint,
+        (content) => snapshot(content, paint),
       );
   const text = {
     warning: bugWarning(lab.bugs),
@@ -48,31 +49,6 @@ export async function exportImage(
   };
   const image = composeImage(drawing, text, paint);
   return format === "svg" ? encodeSvg(image.svg) : encodePng(image);
-}
-
-/** A view with a toolbar marks the rest with `data-export="content"`. */
-const contentOf = (view: Element): Element | null => view.querySelector('[data-export="content"]');
-
-async function renderOffScreen(
-  mountIn: (target: Element) => Promise<Record<string, unknown>>,
-  paint: Paint,
-): Promise<Drawing> {
-  const target = document.createElement("div");
-  target.inert = true;
-  target.style.cssText = "position: fixed; top: 0; right: 100%; width: 72rem; height: 37rem";
-  target.style.setProperty("--switch-width", "0rem");
-  document.body.append(target);
-  let component: Record<string, unknown> | undefined;
-  try {
-    component = await mountIn(target);
-    flushSync();
-    await document.fonts.ready;
-    await tick();
-    return snapshot(contentOf(target) ?? target, paint);
-  } finally {
-    if (component) await unmount(component);
-    target.remove();
-  }
 }
 
 async function mountView(

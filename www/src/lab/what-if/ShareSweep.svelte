@@ -1,18 +1,27 @@
-<!-- Shares a sweep of the lab's run: as a link, an embed, or an item of a lecture. -->
+<!-- Shares a sweep of the lab's run: as a link, an embed, a picture, a table, or an item of a lecture. -->
 <script lang="ts">
-  import { onMount } from "svelte";
+  import { type ComponentProps, onMount } from "svelte";
 
   import type { LabWith } from "../../engine/model/api";
   import { addToPlaylistAddress } from "../../engine/model/storage/share-link-query";
   import { currentLanguage, t } from "../../i18n/t.svelte";
+  import { saveCsv } from "../../ui/csv-encoding";
   import Dialog from "../../ui/Dialog.svelte";
+  import { download } from "../../ui/download";
+  import Icon from "../../ui/Icon.svelte";
   import LinkField from "../../ui/LinkField.svelte";
   import SaveAsHtml from "../../ui/SaveAsHtml.svelte";
   import { embedCode, isHosted, linkTo } from "../../ui/share-link-and-embed-code";
+  import { sweepImage, sweepTable } from "./export-sweep";
+  import type SweepFigure from "./SweepFigure.svelte";
   import { type ExactTopic, withSweep } from "./sweep-query";
 
-  type Props = { lab: LabWith<"queries">; topic: ExactTopic; onclose: () => void };
-  let { lab, topic, onclose }: Props = $props();
+  type Props = ComponentProps<typeof SweepFigure> & {
+    lab: LabWith<"queries">;
+    topic: ExactTopic;
+    onclose: () => void;
+  };
+  let { lab, sweep, scene, mode, hidden, topic, onclose }: Props = $props();
 
   /** Leaves room for the track under the picture. */
   const EMBED_HEIGHT_PX = 600;
@@ -29,7 +38,21 @@
   onMount(async () => {
     run = (await lab.queries.exportAs("zlab"))?.text ?? "";
   });
+
+  async function savePicture(): Promise<void> {
+    download("sweep.png", await sweepImage({ lab, sweep, scene, mode, hidden }));
+  }
+
+  function saveTable(): void {
+    if (sweep.result) saveCsv("sweep.csv", sweepTable(scene, sweep.result));
+  }
 </script>
+
+{#snippet save(label: string, onclick: () => unknown)}
+  <button class="button" disabled={!sweep.result || sweep.status === "running"} {onclick}>
+    <Icon name="download" size={16} />{label}
+  </button>
+{/snippet}
 
 <Dialog title={t("header.share")} {onclose}>
   <div class="grid-column">
@@ -37,6 +60,10 @@
     <p class="muted">{t(isHosted() ? "share.html.about" : "share.local")}</p>
     <LinkField label={t("share.link")} value={link} action={t("share.copyLink")} primary />
     <LinkField label={t("share.embed")} value={embed} action={t("share.copyEmbed")} />
+    <div class="flex-row">
+      {@render save(t("share.png"), savePicture)}
+      {@render save(t("share.csv"), saveTable)}
+    </div>
     {#if run}
       <p>
         <a href={withSweep(addToPlaylistAddress(run, title), topic)}>{t("share.toPlaylist")}</a>

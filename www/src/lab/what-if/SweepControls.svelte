@@ -91,7 +91,7 @@
       </button>
     {/if}
   </div>
-  <div class="buttons">{@render buttons()}</div>
+  <div class="buttons" data-export="skip">{@render buttons()}</div>
   <p class="caveats muted">{caveats}</p>
 </div>
 

@@ -94,7 +94,15 @@
   </div>
 </Dialog>
 {#if isSharing && sweep.exactTopic}
-  <ShareSweep {lab} topic={sweep.exactTopic} onclose={() => (isSharing = false)} />
+  <ShareSweep
+    {lab}
+    {sweep}
+    {scene}
+    {mode}
+    hidden={HIDDEN_AT[level]}
+    topic={sweep.exactTopic}
+    onclose={() => (isSharing = false)}
+  />
 {/if}
 
 <style>

@@ -127,6 +127,7 @@
       actions?.cancel();
       whatIf.close();
       workspace.viewpoint = null;
+      workspace.droppedStops = [];
       // A run that opens at a violation starts with the diagram, which shows the cause.
       if (lab.picture?.broken.length) workspace.showDiagram("arrows");
     });
@@ -263,6 +264,9 @@
         {/snippet}
       </Lazy>
     </div>
+    {#if workspace.presenting && visible && hasTranscript && !lab.replay}
+      <LazyComponent load={() => import("./PresenterSteps.svelte")} {lab} {workspace} />
+    {/if}
     {#if workspace.presenting}
       <button class="button quiet exit" onclick={() => workspace.togglePresentation()}>
         <Icon name="close" size={14} />{t("header.exit")}
@@ -338,7 +342,13 @@
     padding: 0;
   }
 
+  .presenting footer {
+    flex-wrap: wrap;
+    justify-content: end;
+  }
+
   .presenting .timeline {
+    flex-basis: 20rem;
     min-height: 3rem;
   }
 

@@ -128,6 +128,14 @@ function scenarioDocuments(article: ScenarioText): SearchDocument[] {
   return [introduction, ...screens];
 }
 
+/** The title is a false claim, so it must not appear without its label. */
+const misconceptionDocument = (article: Article): SearchDocument => ({
+  ...fromArticle("page", `#/learn/misconceptions/${article.key}`, article),
+  title: localize(
+    (language) => `${messageOf(language, "ref.misconception")}: “${article[language].title}”`,
+  ),
+});
+
 const indexDocuments = (): SearchDocument[] =>
   ENTRIES.map((entry) => {
     const describe = (language: Language) =>
@@ -141,21 +149,24 @@ const indexDocuments = (): SearchDocument[] =>
   });
 
 export async function loadDocuments(): Promise<SearchDocument[]> {
-  const [pages, examples, terms, scenarios, recipes, manual, lessons] = await Promise.all([
-    loadArticles("pages"),
-    loadArticles("examples"),
-    loadArticles("glossary"),
-    loadScenarioTexts(),
-    loadArticles("recipes"),
-    loadManualSections(),
-    Promise.all(LESSONS.map(lessonDocuments)),
-  ]);
+  const [pages, misconceptions, examples, terms, scenarios, recipes, manual, lessons] =
+    await Promise.all([
+      loadArticles("pages"),
+      loadArticles("misconceptions"),
+      loadArticles("examples"),
+      loadArticles("glossary"),
+      loadScenarioTexts(),
+      loadArticles("recipes"),
+      loadManualSections(),
+      Promise.all(LESSONS.map(lessonDocuments)),
+    ]);
   return [
     ...lessons.flat(),
     ...examples.map((item) => fromArticle("example", EXAMPLE_ROUTES.get(item.key) ?? "", item)),
     ...terms.map((item) => fromArticle("term", `#/learn/glossary/${termKey(item)}`, item)),
     ...scenarios.flatMap(scenarioDocuments),
     ...recipes.map((item) => fromArticle("recipe", `#/learn/recipes/${item.key}`, item)),
+    ...misconceptions.map(misconceptionDocument),
     ...manual,
     ...CHALLENGES.map(({ address, title, about, keywords }): SearchDocument => ({
       kind: "challenge",

@@ -85,7 +85,8 @@ const RANGE_MARGIN = 72;
 /** The limits of an image. A scale is in layout units per unit of the time axis. */
 const FIGURE = {
   widthMin: 976,
-  widthMax: 4800,
+  /** With the heads of the lanes and the caption, the image then has the shape of a slide. */
+  widthMax: 1200,
   heightMin: 560,
   laneHeight: 72,
   /** The image widens to keep this scale, until it reaches `widthMax`. */

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
   import { isLesson, loadLesson } from "../../course/lesson/catalogue";
+  import { sweepIn } from "../../lab/what-if/sweep-query";
   import Lazy from "../../ui/Lazy.svelte";
   import { MARKDOWN_MAX } from "../slides/markdown";
   import { itemAddress } from "../playlist/items";
@@ -23,6 +24,7 @@
 
   const set = (changes: object): void => onchange({ ...item, ...changes });
   const isText = $derived(item.is === "slide" || item.is === "question");
+  const source = $derived(item.is === "run" && !sweepIn(item.source) ? item.source : null);
 </script>
 
 <div class="playlist-stack">
@@ -49,6 +51,18 @@
         </Lazy>
       {/key}
     {/if}
+  {/if}
+  {#if use === "lecture" && source !== null}
+    {#key source}
+      <Lazy load={() => import("./RunFields.svelte")}>
+        {#snippet children({ default: RunFields })}
+          <RunFields
+            {source}
+            bind:dropped={() => item.dropped ?? [], (dropped) => set({ dropped })}
+          />
+        {/snippet}
+      </Lazy>
+    {/key}
   {/if}
   <label class="field">
     {t(isText ? "playlist.field.text" : "playlist.field.note")}
@@ -114,8 +128,7 @@
         onchange={(points) => set({ points })}
       />
     {/if}
-    {#if item.is === "run" && !isRunLink(item.source)}
-      {const { source } = $derived(item)}
+    {#if source !== null && !isRunLink(source)}
       <button class="button" onclick={() => onbuild(source)}>{t("playlist.own.edit")}</button>
     {/if}
   </div>

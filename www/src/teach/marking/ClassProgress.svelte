@@ -3,7 +3,7 @@
   import { chapterOf, CHAPTERS } from "../../course/lesson/catalogue";
   import { t } from "../../i18n/t.svelte";
   import ClassTable from "./ClassTable.svelte";
-  import { saveCsv } from "./csv-encoding";
+  import { saveCsv } from "../../ui/csv-encoding";
   import Icon from "../../ui/Icon.svelte";
   import { commonMistakes, lessonsIn, SCORES, scoresIn, type Sheet } from "./answer-code";
   import MissedQuestion from "../../course/review/MissedQuestion.svelte";

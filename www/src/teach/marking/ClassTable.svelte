@@ -2,7 +2,7 @@
 <script lang="ts">
   import { currentLanguage } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
-  import type { Cell } from "./csv-encoding";
+  import type { Cell } from "../../ui/csv-encoding";
 
   type Props = {
     label: string;

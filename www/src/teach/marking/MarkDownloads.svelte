@@ -5,7 +5,7 @@
   import Icon from "../../ui/Icon.svelte";
   import type { Ledger } from "./class-ledger";
   import { type ClassList, classListsOf, formatClassList } from "./class-list-csv";
-  import { CSV_TYPE, saveCsv } from "./csv-encoding";
+  import { CSV_TYPE, saveCsv } from "../../ui/csv-encoding";
   import { reportOf } from "./marks-csv";
   import { placeOf } from "./row-statuses";
   import type { Result } from "./student-results";

@@ -4,7 +4,7 @@
   import { t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
   import ClassTable from "./ClassTable.svelte";
-  import { saveCsv } from "./csv-encoding";
+  import { saveCsv } from "../../ui/csv-encoding";
   import type { Entry } from "./class-ledger";
   import { labelOf } from "./class-members";
   import { explainStatus, isProblem, placeOf, type Status, STATUSES } from "./row-statuses";

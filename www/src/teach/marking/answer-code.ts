@@ -26,9 +26,7 @@ export function encodeSheet({ name, finished, results }: Sheet): string {
 
 const decodeSheet = (body: string): Sheet | null => {
   try {
-    const text = new TextDecoder().decode(
-      base64.decode(body)
-    );
+    const text = new TextDecoder().decode(base64.decode(body));
     const [name = "", finished = "", ...lines] = text.split("\n");
     const results = lines.map(parseResult);
     if (!results.every((item) => item !== null)) return null;

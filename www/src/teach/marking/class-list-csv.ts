@@ -2,7 +2,7 @@
 import { groupBy } from "../../engine/model/group-by";
 import type { Ledger } from "./class-ledger";
 import type { Source } from "./class-sources";
-import { isFormula, joinCsvLines, quoteCell } from "./csv-encoding";
+import { isFormula, joinCsvLines, quoteCell } from "../../ui/csv-encoding";
 import { type Row, splitCells } from "./find-codes-in-rows";
 import { gradeColumn } from "./moodle-worksheet";
 import { finalTotal, type Result } from "./student-results";

@@ -4,12 +4,7 @@ import * as v from "valibot";
 import { collectAssigned, restoreAssigned } from "../playlist/assigned";
 import { assignedIds, keepAsDraft } from "../playlist/drafts";
 import { encodeHandIn } from "../playlist/hand-in-code";
-import {
-  type Assigned,
-  encodePlaylist,
-  idOf,
-  parseAssigned,
-} from "../playlist/playlist-format";
+import { type Assigned, encodePlaylist, idOf, parseAssigned } from "../playlist/playlist-format";
 import { encodeSheet } from "./answer-code";
 import { type Assignment, TABLE_PREFIX } from "./assignments";
 import type { Ledger } from "./class-ledger";
@@ -104,4 +99,3 @@ function parseFinding(text: string): Finding {
   if (failure) return { is: failure };
   return rowsOf(text)[0]?.findings[0] ?? { is: "damaged" };
 }
-

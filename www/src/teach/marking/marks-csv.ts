@@ -1,7 +1,7 @@
 // The marks of a class as rows of a spreadsheet.
 import { t } from "../../i18n/t.svelte";
 import { labelsOf, roundPoints } from "../playlist/mark-answer";
-import type { Cell } from "./csv-encoding";
+import type { Cell } from "../../ui/csv-encoding";
 import { locateRow } from "./row-statuses";
 import type { MarkedItem, MarkedStudent } from "./student-marks";
 import { numbersOf, type Result } from "./student-results";

@@ -1,7 +1,7 @@
 // Extracts the text of XLSX, DOCX, ODS and ODT files. A row of a table becomes a line with tabs.
 import { parseXml, type XmlDocument, XmlElement, XmlText } from "@rgrove/parse-xml";
 
-import { quoteCell } from "./csv-encoding";
+import { quoteCell } from "../../ui/csv-encoding";
 import { type SizeBudget, LimitError, TEXT_SIZE_MAX } from "./size-budget";
 import type { Member } from "./zip";
 

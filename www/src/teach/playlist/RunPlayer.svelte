@@ -8,10 +8,15 @@
   import { getPresentation } from "../../course/lesson/lecture-context";
   import ExerciseCard from "../../lab/exercise/ExerciseCard.svelte";
   import { labelOf } from "../../lab/exercise/wording";
-  import { captionFor, readingTime } from "../../i18n/caption";
-  import { formatSeconds } from "../../i18n/format";
+  import { keptStops, ownStops, type Stop, stopsBetween } from "../../lab/transcript/stops";
+  import { readingTime } from "../../i18n/caption";
   import { Lab } from "../../engine/model/lab.svelte";
-  import { decisionsIn, type Excerpt } from "../../engine/model/playback/beats/excerpt";
+  import {
+    decisionsIn,
+    type Excerpt,
+    flowingExcerpt,
+  } from "../../engine/model/playback/beats/excerpt";
+  import type { BranchRecord } from "../../engine/model/record/branch-record";
   import { startWorker } from "../../engine/worker-client";
   import type { Asking } from "../../course/problem/props";
   import { currentLanguage, t } from "../../i18n/t.svelte";
@@ -20,9 +25,8 @@
   import RequestError from "../../ui/RequestError.svelte";
   import type { Settings } from "../../ui/settings.svelte";
   import type { StageView } from "../../ui/views";
-  import { stopsBetween } from "./stops";
-  import { openSource } from "./open-source";
-  import { isRunLink, type Item } from "./playlist-format";
+  import { openSource, reachEnd } from "./open-source";
+  import type { Item } from "./playlist-format";
   import RunView from "./RunView.svelte";
 
   type Props = Pick<Asking, "onchoose"> & {
@@ -44,7 +48,7 @@
 
   let scenario = $state.raw<OpenScenario | null>(null);
   /** The stops, and the state of the lab in which they are valid. */
-  let script = $state.raw<{ stops: number[]; edits: number; branch: number } | null>(null);
+  let script = $state.raw<{ stops: Stop[]; edits: number; branch: number } | null>(null);
   let isOpening = $state(true);
   /** The last position before the presenter changed the run. */
   let departure = 0;
@@ -65,23 +69,27 @@
     if (player?.look) view = player.look.view;
   });
 
-  function setStops(stops: number[]): void {
+  const positions = $derived(script?.stops.map(({ position }) => position) ?? []);
+
+  function setStops(choose: (record: BranchRecord) => Stop[]): void {
+    const stops = lab.recording ? choose(lab.recording.record) : [];
     script = { stops, edits: lab.editCount, branch: lab.cursor.branch };
   }
 
+  const stopOnlyAt = (position: number): void =>
+    setStops((record) => stopsBetween(record, position, position));
+
   async function planPrepared(from: number, to = lab.preparedSteps): Promise<void> {
     await lab.player.reach(to);
-    setStops(stopsBetween(lab.recording?.record, from, to));
+    setStops((record) => stopsBetween(record, from, Math.max(from, to)));
   }
 
   async function openRun(source: string): Promise<void> {
     if (!(await openSource(lab, source))) return;
     if (lab.ownStory) return onstory();
-    if (lab.exercise) return setStops([lab.position]);
-    if (isRunLink(source)) lab.player.toEnd();
-    else if (await lab.player.reach(lab.preparedSteps)) lab.player.seekPosition(lab.preparedSteps);
-    await lab.player.runUntilQuiet();
-    setStops(stopsBetween(lab.recording?.record, 0, lab.position));
+    if (lab.exercise) return stopOnlyAt(lab.position);
+    await reachEnd(lab, source);
+    setStops((record) => keptStops(ownStops(record, lab.position), item.dropped));
   }
 
   async function reveal(guess: string | null): Promise<void> {
@@ -102,8 +110,8 @@
     }
     if (lab.ownStory) return;
     if (guess !== undefined) await reveal(guess);
-    const stops = untrack(() => script)?.stops ?? [];
-    lab.player.seekBeat(stops.findLast((stop) => stop <= position) ?? stops[0] ?? 0);
+    const stops = untrack(() => positions);
+    show(stops.findLast((stop) => stop <= position) ?? stops[0] ?? 0);
     isOpening = false;
   }
 
@@ -123,35 +131,27 @@
     else reopen(atEnd || given !== undefined ? Infinity : 0, atEnd ? null : given);
   });
 
-  /** Names a stop that has no written title. */
-  function describe(position: number): string {
-    const frame = lab.frameAt(position);
-    const scene = lab.stepPicture;
-    const caption = frame && scene ? captionFor(scene, frame.narration).text : "";
-    return caption || formatSeconds(frame?.at_us ?? 0, 3);
-  }
-
-  const lastStop = $derived(script?.stops.findLast((position) => position <= lab.position));
+  const lastStop = $derived(positions.findLast((position) => position <= lab.position));
   $effect(() => {
     if (!presentation || !script || isOpening || hasDiverged) return;
 
     const guess = openExercise?.guess;
     const answers = guess === undefined ? [] : [guess];
-    const outline = script.stops.map((position) => {
+    const outline = script.stops.map(({ position, title }) => {
       const written = player?.screens.find((one) => one.position === position)?.text[
         currentLanguage()
       ];
       return {
         step: String(position),
         answers,
-        title: written?.title ?? untrack(() => describe(position)),
+        title: written?.title ?? title,
         text: written?.paragraphs.join(" ") ?? "",
       };
     });
 
     presentation.report({
       outline,
-      place: { step: String(lastStop ?? script.stops[0]), answers },
+      place: { step: String(lastStop ?? positions[0]), answers },
     });
   });
 
@@ -162,7 +162,7 @@
       if (typeof exercise?.guess === "string") onchoose?.(0, exercise.guess);
       if (!exercise || isOpening) return;
       script = null;
-      if (exercise.guess === undefined) setStops([exercise.position]);
+      if (exercise.guess === undefined) stopOnlyAt(exercise.position);
       else void planPrepared(exercise.position);
     });
   });
@@ -171,9 +171,15 @@
     if (!hasDiverged && !isOpening) departure = lab.position;
   });
 
+  /** An author's run has only its lines to explain it. */
+  function show(position: number): void {
+    if (item.is === "run" && !lab.exercise) lab.player.showLine(position);
+    else lab.player.seekBeat(position);
+  }
+
   function jump(position: number): void {
     clips.detach();
-    lab.player.seekBeat(position);
+    show(position);
   }
 
   async function playTo(to: number): Promise<void> {
@@ -181,11 +187,13 @@
     if (!recording) return;
     const beats = decisionsIn(recording.record, from, to);
     clips.attach();
-    clips.keep({ from, to, beats });
+    clips.keep(
+      item.is === "run" ? flowingExcerpt(recording.record, from, to) : { from, to, beats },
+    );
     if (!(await clips.start())) return;
 
-    // A decision keeps its caption, and any other stop gets that of the situation.
-    if (beats.at(-1)?.position === to) clips.detach();
+    // A scenario's decision keeps its caption.
+    if (item.is !== "run" && beats.at(-1)?.position === to) clips.detach();
     else jump(to);
   }
 
@@ -200,7 +208,7 @@
     if (isAsking) await reveal(null);
     // The presenter need not wait for the reading time of a decision.
     if (clips.busy && lab.position === clips.clip?.to) clips.detach();
-    const stop = script?.stops.find((position) => position > lab.position);
+    const stop = positions.find((position) => position > lab.position);
     const target = (clips.busy ? clips.clip?.to : undefined) ?? stop;
     if (target === undefined) return false;
     if (clips.busy || lab.playing || lab.reducedMotion) jump(target);
@@ -211,9 +219,9 @@
   export function back(): boolean {
     if (isOpening) return true;
     if (hasDiverged) return (reopen(departure, lab.exercise?.guess), true);
-    const stop = script?.stops.findLast((position) => position < lab.position);
+    const stop = positions.findLast((position) => position < lab.position);
     const isAnswered = lab.exercise !== null && !isAsking;
-    if (isAnswered && (stop === undefined || stop === script?.stops[0])) reopen(0);
+    if (isAnswered && (stop === undefined || stop === positions[0])) reopen(0);
     else if (stop === undefined) return false;
     else jump(stop);
     return true;

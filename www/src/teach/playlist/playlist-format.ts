@@ -39,6 +39,8 @@ type Details = {
   join?: boolean;
   /** Whether a slide is also on the lecture's handout. */
   handout?: boolean;
+  /** The positions at which a lecture does not stop in a run. */
+  dropped?: readonly number[];
   /** The index that selects a problem's variants, if an edit has moved the problem from there. */
   slot?: number;
 };
@@ -104,6 +106,7 @@ const StoredItem = v.intersect([
     notes: Text,
     join: Flag,
     handout: Flag,
+    dropped: v.optional(v.array(v.number())),
     slot: Count,
   }),
 ]);

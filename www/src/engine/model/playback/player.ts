@@ -3,7 +3,7 @@ import { untrack } from "svelte";
 
 import type { Narrates } from "../picture/picture";
 import type { Line } from "../record/lines";
-import { replayLine } from "./beats/beat-plans";
+import { flowTo, replayLine } from "./beats/beat-plans";
 import type { Driver, Playback, PlaybackOptions, Wait } from "./playback.svelte";
 import { clampSpeed } from "./playback-speed";
 import type { LabState, RunBackend } from "../commands/run-backend";
@@ -77,9 +77,21 @@ export class Player {
   replayLine(line: Line): void {
     this.#backend.stopFollowing();
     if (!this.#playback.reducedMotion) return replayLine(this.#playback, line);
+    this.showLine(line.position);
+  }
+
+  /** Pauses at a step. The caption is the line that ends there, or else the state. */
+  showLine(position: number): void {
     this.pause();
-    this.seekPosition(line.position);
-    this.#playback.narrate("line");
+    this.seekPosition(position);
+    const isLine = this.#playback.record?.lines.latest(position)?.position === position;
+    this.narrate(isLine ? "line" : "situation");
+  }
+
+  /** Like `showLine`, but the run flows to that step. */
+  playToLine(position: number): void {
+    if (this.#playback.reducedMotion) this.showLine(position);
+    else flowTo(this.#playback, position, () => this.showLine(position));
   }
 
   /** In a long run, resolves when the heartbeats around the cursor have been loaded. */

@@ -20,9 +20,19 @@ export function linkQuery(title: string, { view, detail, arrangement }: LinkView
   return `?${new URLSearchParams(fields).toString()}`;
 }
 
-/** The route that adds the run of a link to a lecture or an assignment. */
-export const addToPlaylistAddress = (link: string, title: string): string =>
-  link.replace("#/lab/", "#/learn/teach/add/") + linkQuery(title, { view: "servers", detail: "" });
+/** The route that adds the run of a link to a lecture or an assignment, without some stops. */
+export function addToPlaylistAddress(
+  link: string,
+  title: string,
+  dropped: readonly number[] = [],
+): string {
+  const fields = { ...(dropped.length > 0 && { dropped: dropped.join("-") }) };
+  const query = new URLSearchParams({ ...fields, title, view: "servers" });
+  return `${link.replace("#/lab/", "#/learn/teach/add/")}?${query.toString()}`;
+}
+
+export const droppedIn = (address: string): number[] | undefined =>
+  /[?&]dropped=([\d-]+)/.exec(address)?.[1]?.split("-").map(Number);
 
 /** `text` contains a link, and possibly other text. */
 export function parseLinkQuery(text: string): { title: string | null; view: LinkView | null } {

@@ -8,7 +8,7 @@ import type { Playback } from "../playback.svelte";
 import type { Plan } from "../segment-player";
 import { idle, playSteps } from "../step-plans";
 import { BeatShow } from "./beat-show";
-import { type Excerpt, excerptOf } from "./excerpt";
+import { type Excerpt, excerptOf, flowingExcerpt } from "./excerpt";
 import { drawnProgress } from "./message-progress";
 import { nextStretches } from "./next-stretches";
 import { BEAT_BY_BEAT, type BeatPace, FLOW } from "./pace";
@@ -79,6 +79,21 @@ export function* playExcerpt(playback: Playback, excerpt: Excerpt, onmove?: () =
   });
   yield* show.playExcerpt(excerpt);
   playback.caption = null;
+}
+
+/** Lets the run flow from the cursor to a position, and then calls `onarrive`. */
+export function flowTo(playback: Playback, to: number, onarrive: () => void): void {
+  const { record, position } = playback;
+  if (!record) return;
+  playback.play();
+  playback.runErrand({
+    *plan() {
+      playback.narrate("line");
+      const show = showFrom(playback, record, FLOW, (place) => (playback.show(place), true));
+      yield* show.playExcerpt(flowingExcerpt(record, position, to));
+      onarrive();
+    },
+  });
 }
 
 /** Plays a line's phase beat by beat, and then returns to the cursor. */

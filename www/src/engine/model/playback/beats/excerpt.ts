@@ -3,7 +3,7 @@ import type { MessageFrame } from "../../../types";
 import { type Beat, isAction } from "../../record/beats";
 import type { BranchRecord } from "../../record/branch-record";
 import type { Line } from "../../record/lines";
-import type { BeatPace } from "./pace";
+import { type BeatPace, FLOW } from "./pace";
 
 export type Excerpt = {
   from: number;
@@ -38,6 +38,13 @@ export function decisionsIn(
   if (last && last.position > (beats.at(-1)?.position ?? from)) beats.push(last);
   return beats.filter(({ kind }) => kind !== "wait");
 }
+
+export const flowingExcerpt = (record: BranchRecord, from: number, to: number): Excerpt => ({
+  from,
+  to,
+  beats: decisionsIn(record, from, to),
+  beatPace: FLOW,
+});
 
 /** Returns the phase of a line: from the beat before it, to its last supporting beat. */
 export function excerptOf(record: BranchRecord, line: Line): Excerpt {

@@ -1,5 +1,5 @@
 // Writes CSV that a spreadsheet opens as it is meant: in UTF-8, and with text that stays text.
-import { download } from "../../ui/download";
+import { download } from "./download";
 
 export type Cell = string | number | null;
 

@@ -1,0 +1,69 @@
+<!-- Saves the chosen lines of a run as an animated GIF. -->
+<script lang="ts">
+  import { onDestroy } from "svelte";
+
+  import type { LabView } from "../../engine/model/api";
+  import { t } from "../../i18n/t.svelte";
+  import { download, fileName } from "../../ui/download";
+  import Icon from "../../ui/Icon.svelte";
+  import StopList from "../transcript/StopList.svelte";
+  import { ownStops } from "../transcript/stops";
+  import { exportGif } from "./export-gif.svelte";
+
+  type Props = { lab: LabView; title: string; dropped: readonly number[] };
+  let { lab, title, dropped = $bindable() }: Props = $props();
+
+  const LINES_MAX = 60;
+
+  let task = $state.raw<AbortController | null>(null);
+  let progress = $state(0);
+  let error = $state("");
+
+  const stops = $derived(lab.recording ? ownStops(lab.recording.record, lab.seenPosition) : []);
+  const count = $derived(stops.filter(({ position }) => !dropped.includes(position)).length);
+
+  async function save(): Promise<void> {
+    const { signal } = (task = new AbortController());
+    [progress, error] = [0, ""];
+    try {
+      const onprogress = (share: number): void => void (progress = share);
+      const gif = await exportGif(lab, stops, dropped, { signal, onprogress });
+      download(fileName(title, "run.gif"), gif);
+    } catch (cause) {
+      const message = cause instanceof Error ? cause.message : String(cause);
+      if (!signal.aborted) error = t("problem.refused", { message });
+    }
+    task = null;
+  }
+
+  onDestroy(() => task?.abort());
+</script>
+
+<div inert={task !== null}><StopList {stops} bind:dropped /></div>
+<div class="flex-row">
+  <button
+    class="button"
+    disabled={task !== null || count === 0 || count > LINES_MAX}
+    onclick={save}
+  >
+    <Icon name="download" size={16} />{t("share.gif.save")}
+  </button>
+  {#if task}
+    <progress value={progress} aria-label={t("share.gif")}></progress>
+    <button class="button" onclick={() => task?.abort()}>{t("why.cancel")}</button>
+  {:else if count > LINES_MAX}
+    <p role="status">{t("share.gif.tooLong", { count: LINES_MAX })}</p>
+  {/if}
+</div>
+{#if error}<p class="text-danger" role="alert">{error}</p>{/if}
+
+<style>
+  .flex-row {
+    gap: 0.5rem;
+  }
+
+  progress {
+    flex: 1;
+    min-width: 0;
+  }
+</style>

@@ -1,0 +1,48 @@
+// The stops of a run that has no screens: the lines of its transcript, and its end.
+import { COLOR_PATH } from "../../engine/model/picture/value-colors";
+import type { BranchRecord } from "../../engine/model/record/branch-record";
+import { formatSeconds } from "../../i18n/format";
+import { textOf } from "../../i18n/parts";
+import { restRow, rowsOf } from "./rows";
+
+/** `title` is the text of the line, or of the state at the end. */
+export type Stop = { position: number; title: string; isLine: boolean };
+
+/** Returns the stops at `from` and `to`, and those of the lines between them. */
+export function stopsBetween(record: BranchRecord, from: number, to: number): Stop[] {
+  const lines = record.lines.upTo(to).filter(({ position }) => position >= from);
+  const stops = rowsOf(record, lines, ({ sentences }) => sentences)
+    .map(({ position, parts }) => ({ position, title: textOf(parts), isLine: true }))
+    .sort((a, b) => a.position - b.position);
+
+  const stateAt = (position: number): Stop => {
+    const [rest] = restRow(record, position);
+    const title = textOf(rest?.parts ?? []) || formatSeconds(record.timeAt(position), 3);
+    return { position, title, isLine: false };
+  };
+  if (stops[0]?.position !== from) stops.unshift(stateAt(from));
+  if (stops.at(-1)?.position !== to) stops.push(stateAt(to));
+  return stops;
+}
+
+/**
+ * Returns the position of the first action after the set-up, which connects the clients and writes
+ * the color of free play. Returns 0 if there is no such action.
+ */
+export function firstOwnAction(record: BranchRecord, to: number): number {
+  const [first, second] = record
+    .actions(to)
+    .filter(({ details }) => details.category !== "automatic" && details.keyword !== "connect");
+  const target = first?.details.target;
+  const writesColor = target && "operand" in target && target.operand === COLOR_PATH;
+  return (writesColor ? second : first)?.position ?? 0;
+}
+
+export const ownStops = (record: BranchRecord, to: number): Stop[] =>
+  stopsBetween(record, firstOwnAction(record, to), to);
+
+/** `dropped` has positions. At least one stop remains. */
+export function keptStops(stops: readonly Stop[], dropped: readonly number[] = []): Stop[] {
+  const kept = stops.filter(({ position }) => !dropped.includes(position));
+  return kept.length > 0 ? kept : stops.slice(0, 1);
+}

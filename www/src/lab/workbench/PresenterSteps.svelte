@@ -1,0 +1,96 @@
+<!-- Moves a presented run between its stops, with buttons, a menu or a clicker. -->
+<script lang="ts">
+  import { onMount } from "svelte";
+
+  import type { LabWith } from "../../engine/model/api";
+  import { t } from "../../i18n/t.svelte";
+  import Dialog from "../../ui/Dialog.svelte";
+  import Icon from "../../ui/Icon.svelte";
+  import Menu from "../../ui/Menu.svelte";
+  import type { MenuEntry } from "../../ui/menu";
+  import { stepForward } from "../actions/playback-commands";
+  import StopList from "../transcript/StopList.svelte";
+  import { firstOwnAction, keptStops, ownStops, type Stop } from "../transcript/stops";
+  import type { Workspace } from "./workspace.svelte";
+
+  let { lab, workspace }: { lab: LabWith<"player">; workspace: Workspace } = $props();
+
+  let isChoosing = $state(false);
+  /** The stop that a press is playing towards. */
+  let target: Stop | undefined;
+
+  const all = $derived.by(() => {
+    void lab.editCount;
+    const record = lab.recording?.record;
+    const hasActions = record && firstOwnAction(record, lab.seenPosition) > 0;
+    return hasActions ? ownStops(record, lab.seenPosition) : [];
+  });
+  const stops = $derived(keptStops(all, workspace.droppedStops));
+  const index = $derived(stops.findLastIndex(({ position }) => position <= lab.position));
+  const label = $derived(t("stops.place", { place: `${index + 1}/${stops.length}` }));
+  const items: MenuEntry[] = $derived([
+    { label: t("stops.choose"), onselect: () => (isChoosing = true) },
+    "separator",
+    ...stops.map((stop, at) => ({
+      label: `${at + 1}. ${stop.title}`,
+      checked: at === index,
+      onselect: () => jump(stop),
+    })),
+  ]);
+
+  // A presenter who has gone back to a step keeps it.
+  onMount(async () => {
+    if (all.length === 0 || lab.position < lab.seenPosition) return;
+    await lab.player.runUntilQuiet();
+    jump(stops[0]);
+  });
+
+  function jump(stop: Stop | undefined): void {
+    target = undefined;
+    if (stop) lab.player.showLine(stop.position);
+  }
+
+  function next(): void {
+    if (lab.playing && target && target.position > lab.position) return jump(target);
+    target = stops[index + 1];
+    if (target) lab.player.playToLine(target.position);
+    else void stepForward(lab, { chapter: true });
+  }
+
+  const back = (): void => jump(stops.findLast(({ position }) => position < lab.position));
+
+  function onkeydowncapture(event: KeyboardEvent): void {
+    const move = { PageDown: next, PageUp: back }[event.key];
+    const isTaken = event.target instanceof Element && event.target.closest("dialog, [role=menu]");
+    if (!move || isTaken || all.length === 0) return;
+    event.preventDefault();
+    move();
+  }
+</script>
+
+<svelte:window {onkeydowncapture} />
+
+{#if all.length > 0}
+  <div class="steps">
+    <button class="button quiet icon" aria-label={t("stops.back")} onclick={back}>
+      <Icon name="back" />
+    </button>
+    <Menu {label} align="end" {items}>{#snippet trigger()}{label}{/snippet}</Menu>
+    <button class="button quiet icon" aria-label={t("stops.next")} onclick={next}>
+      <Icon name="forward" />
+    </button>
+  </div>
+{/if}
+{#if isChoosing}
+  <Dialog title={t("stops.title")} onclose={() => (isChoosing = false)}>
+    <StopList stops={all} bind:dropped={workspace.droppedStops} />
+  </Dialog>
+{/if}
+
+<style>
+  .steps {
+    display: flex;
+    align-items: center;
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,62 @@
+// The stops at which a clicked run is presented, and the film of them.
+import { afterEach, beforeAll, expect, test, vi } from "vitest";
+
+import { FREE_PLAY, freePlayScript } from "../../src/engine/model/setups/free-play";
+import { filmOf } from "../../src/lab/export/film";
+import { keptStops, ownStops } from "../../src/lab/transcript/stops";
+import { defined } from "../support/defined";
+import { loadCore } from "../support/real";
+import { virtualLab } from "../support/virtual-lab";
+
+beforeAll(loadCore);
+afterEach(() => vi.unstubAllGlobals());
+
+async function clicked(script: string, ...actions: string[]) {
+  const { lab, play } = await virtualLab(script, true);
+  for (const line of actions) {
+    await lab.edits.act(line);
+    await lab.player.runUntilQuiet();
+  }
+  const { record } = defined(lab.recording);
+  return { lab, play, record, stops: ownStops(record, lab.position) };
+}
+
+test.each([
+  ["crash 3", /^S3, the leader, crashes/],
+  ['c1: set /color "pink"', /^C1 .*pink/],
+])("free play begins at the action %s, and every stop has a name", async (action, title) => {
+  const { lab, stops } = await clicked(freePlayScript(FREE_PLAY), action);
+  expect(stops[0]?.title).toMatch(title);
+  expect(stops.at(-1)?.position).toBe(lab.position);
+  expect(stops.filter((stop) => !/[SC]\d/.test(stop.title))).toEqual([]);
+  expect(new Set(stops.map(({ position }) => position)).size).toBe(stops.length);
+});
+
+test("a run that begins with an election keeps it", async () => {
+  const script = "zablab script 2\ngiven servers 3\nstart all\nadvance 2s\n";
+  const { stops } = await clicked(script, "advance 2s");
+  expect(stops.map(({ title }) => title).join()).toMatch(/S3 wins/);
+});
+
+test("playing to a stop ends there, with its line as the caption", async () => {
+  const { lab, play, stops } = await clicked(freePlayScript(FREE_PLAY), "crash 3");
+  lab.player.showLine(defined(stops[0]).position);
+  for (const { position } of stops.slice(1, -1)) {
+    lab.player.playToLine(position);
+    await play();
+    expect([lab.position, lab.playing]).toEqual([position, false]);
+    expect(lab.picture?.line?.position).toBe(position);
+  }
+});
+
+test("a film shows the chosen lines in order, and none of the others", async () => {
+  const { record, stops } = await clicked(freePlayScript(FREE_PLAY), "crash 3");
+  const dropped = [0, 2].map((index) => defined(stops[index]).position);
+  const stills = filmOf(record, 0, stops, dropped);
+
+  const captions = [...new Set(stills.map(({ caption }) => caption))].filter(Boolean);
+  expect(captions).toEqual(keptStops(stops, dropped).map(({ title }) => title));
+  const times = stills.map(({ picture }) => picture.at_us);
+  expect(times).toEqual(times.toSorted((a, b) => a - b));
+  expect(stills.some(({ picture }) => picture.flights.length > 0)).toBe(true);
+});
