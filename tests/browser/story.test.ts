@@ -168,6 +168,7 @@ test("on a phone, Next alone leads through a story, its sweep and on", async ({ 
   await next.tap();
   await page.getByRole("region", { name: "Zab in ten minutes" }).waitFor();
   await page.getByRole("link", { name: "Scenarios" }).click();
+  await page.getByText("A server comes back with a different log").waitFor();
   await page.getByRole("button", { name: "Main menu Scenarios" }).click();
   await page.getByRole("menuitem", { name: "Free play" }).click();
   await button(page, "Scenario: Free play").waitFor();

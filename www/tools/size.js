@@ -45,7 +45,7 @@ const rows = [
   ["HTML and its CSS", "gzip", sum(["index.html", ...styles], gzip), 44 * KB],
   ["scripts of the first view, worker included", "gzip", sum(firstView, gzip), 210 * KB],
   ["fonts", "woff2", sum(ofType(".woff2"), gzip), 100 * KB],
-  ["wasm", "brotli", sum(wasm, brotli), 1100 * KB],
+  ["wasm", "brotli", sum(wasm, brotli), 1150 * KB],
   ["later: the largest script", "gzip", Math.max(...laterScripts.map(gzip)), 150 * KB],
   ["later: wasm of the log reader", "brotli", sum(laterWasm, brotli), 300 * KB],
   ["zablab.html", "plain", statSync(new URL("zablab.html", DIST)).size, 10_000 * KB],

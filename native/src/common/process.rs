@@ -56,7 +56,7 @@ impl Process {
 
     /// Returns whether `/proc` confirms that this process does not exist.
     pub fn is_absent(self) -> bool {
-        is_known_to_exist(&Path::new("/proc/self")) && !may_exist(&self.entry("stat"))
+        is_known_to_exist(Path::new("/proc/self")) && !may_exist(&self.entry("stat"))
     }
 
     /// Returns the start time in clock ticks, which distinguishes processes with a reused pid, or

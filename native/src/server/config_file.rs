@@ -200,7 +200,7 @@ fn locate_dynamic_file(names: &[PathBuf], named: &str) -> PathBuf {
         return recorded;
     }
     let mut places = names.iter().map(|name| with_suffix(name, &dynamic::suffix(version)));
-    places.find(|place| is_known_to_exist(&place)).unwrap_or(recorded)
+    places.find(|place| is_known_to_exist(place)).unwrap_or(recorded)
 }
 
 fn with_suffix(path: &Path, suffix: &str) -> PathBuf {

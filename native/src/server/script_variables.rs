@@ -96,10 +96,10 @@ pub fn find_config(argument: Option<&Path>) -> Result<PathBuf, Failure> {
     };
 
     let in_dir = dir.join(name);
-    if name.components().count() > 1 || (is_known_to_exist(&name) && !may_exist(&in_dir)) {
+    if name.components().count() > 1 || (is_known_to_exist(name) && !may_exist(&in_dir)) {
         return Ok(name.to_owned());
     }
-    if is_known_to_exist(&name) && !is_same_file(name, &in_dir) {
+    if is_known_to_exist(name) && !is_same_file(name, &in_dir) {
         let name = name.display();
         let in_dir = in_dir.display();
         return Err(Failure::config(format!("{name} is ambiguous: pass ./{name} or {in_dir}")));

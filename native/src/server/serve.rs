@@ -102,7 +102,7 @@ fn run(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     let handshake = connection::connect(data_dir);
 
     let initialize = [data_dir, log_dir].map(|dir| dir.join(INITIALIZE));
-    if initialize.iter().any(|file| is_known_to_exist(&file)) {
+    if initialize.iter().any(|file| is_known_to_exist(file)) {
         info!("found the {INITIALIZE} file: this server can vote with an empty database");
         config.core.allow_empty_vote();
     }

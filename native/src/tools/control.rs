@@ -221,7 +221,7 @@ impl Server {
         // The server may have been started without `ZOOPIDFILE`.
         let default = Some(default_pid_file(&dir.data));
         let pid_file =
-            default.filter(|file| !may_exist(&named) && is_known_to_exist(&file)).unwrap_or(named);
+            default.filter(|file| !may_exist(&named) && is_known_to_exist(file)).unwrap_or(named);
         let ports = config_file::load(config_path).map(|config| Port::all(&config));
         Ok(Server { dir, pid_file, ports: ports.unwrap_or_default() })
     }

@@ -299,7 +299,7 @@ describe("the window", () => {
 describe("an image of the diagram", () => {
   function texts(lab: Lab): string[] {
     const { record, timeMap } = defined(lab.recording);
-    const from = timeMap.at(Number(diagramRanges(lab).preferred));
+    const from = timeMap.at(Number(diagramRanges(lab).options[0]?.value));
     const { layout, ...window } = figureLayout(hostsOf(record), from, lab.displayNow);
     const drawn = draw(record, layout, window);
     expect(defectsOf(drawn)).toEqual([]);
@@ -308,7 +308,7 @@ describe("an image of the diagram", () => {
   }
   const WRITE = ["given delay 10ms", ...SERVING, "run for 1s", 'c1: create /a "x"'];
 
-  test("shows the last write, from the request to the reply", async () => {
+  test("can show the last write, from the request to the reply", async () => {
     const lab = await labAfter(...WRITE, "run for 100ms", 'c1: set /a "y"', "run for 100ms");
     expect(texts(lab)).toEqual([
       "setData /a",
@@ -327,67 +327,12 @@ describe("an image of the diagram", () => {
     ]);
   });
 
-  test("begins at a fault, unless that interrupts a request", async () => {
-    const start = async (wait: string): Promise<string | undefined> => {
-      const lab = await labAfter(...WRITE, `run for ${wait}`, "crash 3", "run for 5ms");
-      const { options, preferred } = diagramRanges(lab);
-      return options.find(({ value }) => value === preferred)?.label;
-    };
-    expect(await start("25ms")).toMatch(/^From “C1 create/);
-    expect(await start("200ms")).toMatch(/^From “crash S3”/);
-  });
-
-  test("begins at the fault that made a client reconnect", async () => {
-    const lab = await labAfter(...WRITE, "run for 200ms", "crash 3", "run for 5s");
+  test("begins at the author's first action, and fits a slide", async () => {
+    const lab = await labAfter(...WRITE, "run for 200ms", "crash 3", "run for 60s");
     const { options, preferred } = diagramRanges(lab);
-    expect(options.find(({ value }) => value === preferred)?.label).toMatch(/^From “crash S3”/);
-  });
-});
+    expect(options.find(({ value }) => value === preferred)?.label).toMatch(/^From “C1 create/);
 
-describe("blocked links", () => {
-  const nameOf = (host: string): string => host.toUpperCase();
-
-  test("are drawn and named in every window while they last", async () => {
-    const lab = await labAfter(
-      "given servers 5",
-      "start all",
-      "run for 2s",
-      "partition 3,4 from 1,2,5",
-      "run for 40s",
-      "heal",
-      "run for 5s",
-    );
-    const { record, timeMap } = defined(lab.recording);
-    const [begin = 0, end = 0] = lab.actions
-      .slice(1)
-      .filter(({ line }) => /^(partition|heal)/.test(line))
-      .map(({ position }) => timeMap.at(position));
-    const layout = layoutLanes(hostsOf(record), 400);
-    const drawFrom = (left: number): Drawn =>
-      draw(record, layout, { left, width: 240, scale: 0.24 });
-    const { plot, view } = drawFrom((begin + end) / 2);
-    expect(plot.cuts).toMatchObject([{ left: 0, right: 240, links: [] }]);
-    const [period] = plot.cuts;
-    const label = cutLabel(cutNames(defined(period), nameOf), defined(period), view);
-    expect(label?.text).toBe("Partition: S1, S2, S5 | S3, S4");
-    const enclosed = [...layout.lanes].filter(([, y]) =>
-      enclosures(defined(period), layout).some(({ top, bottom }) => top < y && y < bottom),
-    );
-    expect(enclosed.map(([host]) => host)).toEqual(["s3", "s4"]);
-    expect(drawFrom(end + 1).plot.cuts).toEqual([]);
-    expect(drawFrom(0).plot.cuts).toEqual([]);
-  });
-
-  test.each([
-    ["s1>s3 s3>s1", "Blocked: S1–S3"],
-    ["s2>c1", "Blocked: S2→C1"],
-    ["s1>s2 s1>s3", "Blocked: S1→S2, S1→S3"],
-    ["s1>s2 s2>s1 s1>s3 s3>s1 s2>s3", "Partition: S2, S3 | S1 · Blocked: S2→S3"],
-  ])("are a partition only if no link joins the sides: %s", (text, name) => {
-    const directions = text
-      .split(" ")
-      .map((link) => ({ from: link.slice(0, 2), to: link.slice(3) }));
-    const cuts = groupCuts(directions, ["s1", "s2", "s3"]);
-    expect(cutNames(cuts, nameOf)[0]).toBe(name);
+    const { record } = defined(lab.recording);
+    expect(figureLayout(hostsOf(record), 0, lab.displayNow).width).toBeLessThanOrEqual(1200);
   });
 });

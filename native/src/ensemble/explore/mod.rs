@@ -167,8 +167,7 @@ impl ExploreArgs {
 
     /// Rejects mistakes that would otherwise show only after the runs.
     fn check(&self) -> Result<(), String> {
-        if let Some(file) =
-            self.output.ancestors().find(|it| is_known_to_exist(&it) && !it.is_dir())
+        if let Some(file) = self.output.ancestors().find(|it| is_known_to_exist(it) && !it.is_dir())
         {
             let output = self.output.display();
             let file = file.display();

@@ -61,7 +61,7 @@ fn file_url(url: &str) -> Option<PathBuf> {
     };
 
     // As in Java, a path that is not found after decoding is tried as written.
-    let decoded = percent_decode(path).filter(|decoded| is_known_to_exist(&decoded));
+    let decoded = percent_decode(path).filter(|decoded| is_known_to_exist(decoded));
     Some(decoded.unwrap_or_else(|| path.into()))
 }
 

@@ -42,7 +42,7 @@ pub fn missing_cause(config_path: &Path) -> Option<String> {
     if is_known_to_exist(&nested.join(MYID)) {
         return Some(format!("move myid there from {}", nested.display()));
     }
-    if !may_exist(&data_dir) {
+    if !may_exist(data_dir) {
         return Some("dataDir does not exist; mount it, or create it with a myid file".to_owned());
     }
     None

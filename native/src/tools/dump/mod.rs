@@ -148,7 +148,7 @@ fn name(path: &Path, logs: Option<&Path>) -> Result<Target, Failure> {
     let unreadable = |error| Failure::data(format!("{}: {error}", path.display()));
     let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
     let id = FileId { folder: StorageDir::for_file_name(&name), name };
-    if id.is_data_file() && is_known_to_exist(&path) && !path.is_file() {
+    if id.is_data_file() && is_known_to_exist(path) && !path.is_file() {
         return Err(Failure::data(format!("{}: not a regular file", path.display())));
     }
 

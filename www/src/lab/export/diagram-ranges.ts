@@ -21,7 +21,7 @@ export function diagramRanges(
   const record = lab.recording?.record;
   const starts = record ? startsBefore(record, lab.position) : [];
   const timeOf = (position: number): number => lab.frameAt(position)?.at_us ?? 0;
-  const own = record ? firstOwnAction(record, lab.position) : 0;
+  const own = record ? firstOwnAction(record, lab.position, "start") : 0;
   const ownStart = own > 0 ? starts.find(({ position }) => position >= own) : undefined;
   const first = ownStart?.position ?? (record ? defaultStart(record, starts) : 0);
   const from = timeOf(first) === 0 ? 0 : first;

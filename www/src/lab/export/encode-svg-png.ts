@@ -86,7 +86,7 @@ export async function rasterize(
     const canvas = document.createElement("canvas");
     canvas.width = width * scale;
     canvas.height = height * scale;
-    const context = canvas.getContext("2d", { willReadFrequently: true });
+    const context = canvas.getContext("2d");
     if (!context) throw new Error("the browser cannot draw an image of this size");
     context.drawImage(image, 0, 0, canvas.width, canvas.height);
     return context;

@@ -27,12 +27,15 @@ export function stopsBetween(record: BranchRecord, from: number, to: number): St
 
 /**
  * Returns the position of the first action after the set-up, which connects the clients and writes
- * the color of free play. Returns 0 if there is no such action.
+ * the color of free play. Returns 0 if there is no such action. `setUp` has further keywords of it.
  */
-export function firstOwnAction(record: BranchRecord, to: number): number {
+export function firstOwnAction(record: BranchRecord, to: number, ...setUp: string[]): number {
   const [first, second] = record
     .actions(to)
-    .filter(({ details }) => details.category !== "automatic" && details.keyword !== "connect");
+    .filter(
+      ({ details }) =>
+        details.category !== "automatic" && !["connect", ...setUp].includes(details.keyword),
+    );
   const target = first?.details.target;
   const writesColor = target && "operand" in target && target.operand === COLOR_PATH;
   return (writesColor ? second : first)?.position ?? 0;

@@ -1,6 +1,6 @@
 <!-- Moves a presented run between its stops, with buttons, a menu or a clicker. -->
 <script lang="ts">
-  import { onMount } from "svelte";
+  import { onDestroy, onMount } from "svelte";
 
   import type { LabWith } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
@@ -15,9 +15,11 @@
 
   let { lab, workspace }: { lab: LabWith<"player">; workspace: Workspace } = $props();
 
+  let isReady = $state(false);
   let isChoosing = $state(false);
   /** The stop that a press is playing towards. */
   let target: Stop | undefined;
+  let isMounted = true;
 
   const all = $derived.by(() => {
     void lab.editCount;
@@ -38,12 +40,16 @@
     })),
   ]);
 
-  // A presenter who has gone back to a step keeps it.
+  // A step that the presenter has gone back to, or that a link has opened, stays.
   onMount(async () => {
-    if (all.length === 0 || lab.position < lab.seenPosition) return;
-    await lab.player.runUntilQuiet();
-    jump(stops[0]);
+    if (lab.canUndo && all.length > 0 && lab.position >= lab.seenPosition) {
+      await lab.player.runUntilQuiet();
+      if (isMounted) jump(stops[0]);
+    }
+    isReady = true;
   });
+
+  onDestroy(() => (isMounted = false));
 
   function jump(stop: Stop | undefined): void {
     target = undefined;
@@ -64,13 +70,13 @@
     const isTaken = event.target instanceof Element && event.target.closest("dialog, [role=menu]");
     if (!move || isTaken || all.length === 0) return;
     event.preventDefault();
-    move();
+    if (isReady) move();
   }
 </script>
 
 <svelte:window {onkeydowncapture} />
 
-{#if all.length > 0}
+{#if isReady && all.length > 0}
   <div class="steps">
     <button class="button quiet icon" aria-label={t("stops.back")} onclick={back}>
       <Icon name="back" />

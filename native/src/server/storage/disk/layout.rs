@@ -36,7 +36,7 @@ pub fn check_layout(disk: &Disk) -> Result<(), DiskError> {
     require_files_in_place(&data, &log)?;
     // A server that has run with these snapshots would lose all writes since the last of them.
     let has_snapshots = data.files.iter().any(|file| file.snapshot_end().is_some());
-    if has_snapshots && may_exist(&disk.files_lock_path()) && !may_exist(&log.dir) {
+    if has_snapshots && may_exist(&disk.files_lock_path()) && !may_exist(log.dir) {
         let why = missing_dir_cause(log.dir).unwrap_or_else(|| {
             "dataDir has snapshots, so logs must exist; mount or move the logs, or create the \
              directory to start without them"
@@ -115,7 +115,7 @@ fn move_advice(from: &Contents, to: &Contents, folder: StorageDir) -> String {
 
     // A `durableZxid` that stays behind is ignored, but protects the logs if it moves with them.
     let moved = from.files.iter().filter(|it| it.folder == folder && !to.files.contains(it));
-    let creation = if is_known_to_exist(&to.dir) { "" } else { "a new directory " };
+    let creation = if is_known_to_exist(to.dir) { "" } else { "a new directory " };
     format!("with the server stopped, move {} to {creation}{destination}", patterns(moved))
 }
 
