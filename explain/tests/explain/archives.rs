@@ -37,10 +37,11 @@ fn gzip(content: &[u8]) -> Vec<u8> {
 }
 
 fn tar(name: &str, content: &[u8]) -> Vec<u8> {
-    let header = format!("{name:\0<124}{:011o}{:\0<122}{:\0<255}", content.len(), "", "ustar");
-    let mut bytes = [header.as_bytes(), content].concat();
-    bytes.resize(bytes.len().next_multiple_of(512) + 1024, 0);
-    bytes
+    let mut header = tar::Header::new_ustar();
+    header.set_size(content.len() as u64);
+    let mut archive = tar::Builder::new(Vec::new());
+    archive.append_data(&mut header, name, content).expect("a valid name");
+    archive.into_inner().expect("in memory")
 }
 
 fn skipped(report: &Report) -> Vec<(&str, SkipReason)> {

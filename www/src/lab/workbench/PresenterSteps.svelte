@@ -1,11 +1,10 @@
-<!-- Moves a presented run between its stops, with buttons, a menu or a clicker. -->
+<!-- Moves a presented run between its stops, with a menu or a clicker. -->
 <script lang="ts">
   import { onDestroy, onMount } from "svelte";
 
   import type { LabWith } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
   import Dialog from "../../ui/Dialog.svelte";
-  import Icon from "../../ui/Icon.svelte";
   import Menu from "../../ui/Menu.svelte";
   import type { MenuEntry } from "../../ui/menu";
   import { stepForward } from "../actions/playback-commands";
@@ -77,26 +76,10 @@
 <svelte:window {onkeydowncapture} />
 
 {#if isReady && all.length > 0}
-  <div class="steps">
-    <button class="button quiet icon" aria-label={t("stops.back")} onclick={back}>
-      <Icon name="back" />
-    </button>
-    <Menu {label} align="end" {items}>{#snippet trigger()}{label}{/snippet}</Menu>
-    <button class="button quiet icon" aria-label={t("stops.next")} onclick={next}>
-      <Icon name="forward" />
-    </button>
-  </div>
+  <Menu {label} align="end" {items}>{#snippet trigger()}{label}{/snippet}</Menu>
 {/if}
 {#if isChoosing}
   <Dialog title={t("stops.title")} onclose={() => (isChoosing = false)}>
     <StopList stops={all} bind:dropped={workspace.droppedStops} />
   </Dialog>
 {/if}
-
-<style>
-  .steps {
-    display: flex;
-    align-items: center;
-    white-space: nowrap;
-  }
-</style>
