@@ -9,6 +9,8 @@ test("a run begins at its first action, and keeps its chosen stops everywhere", 
   const { page, close } = await lab.open({ calm: true, greeted: true, route: "#/lab" });
   const button = (name: string | RegExp) => page.getByRole("button", { name }).first();
   const stops = page.locator("[data-stops] input");
+  let downloads = 0;
+  page.on("download", () => (downloads += 1));
   await opened(page);
   await page.evaluate(() => window.zablab.lab.edits.act("crash 3"));
 
@@ -28,8 +30,14 @@ test("a run begins at its first action, and keeps its chosen stops everywhere", 
 
   await button("Share").click();
   await button("Animated GIF…").click();
-  await button("Save the GIF").click();
-  await button("Cancel").click();
+  // A short film is finished before a second command could arrive.
+  await button("Save the GIF").evaluate(async (save: HTMLButtonElement) => {
+    save.click();
+    await Promise.resolve();
+    save.parentElement?.querySelector<HTMLElement>("progress + button")?.click();
+  });
+  await page.locator("dialog progress").waitFor({ state: "detached" });
+  expect(downloads).toBe(0);
   const gif = await download(page, "Save the GIF");
   expect(gif.toString("latin1", 0, 6)).toBe("GIF89a");
   // Each frame has a graphic control extension.
