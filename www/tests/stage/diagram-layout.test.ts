@@ -336,3 +336,51 @@ describe("an image of the diagram", () => {
     expect(figureLayout(hostsOf(record), 0, lab.displayNow).width).toBeLessThanOrEqual(1200);
   });
 });
+
+describe("blocked links", () => {
+  const nameOf = (host: string): string => host.toUpperCase();
+
+  test("are drawn and named in every window while they last", async () => {
+    const lab = await labAfter(
+      "given servers 5",
+      "start all",
+      "run for 2s",
+      "partition 3,4 from 1,2,5",
+      "run for 40s",
+      "heal",
+      "run for 5s",
+    );
+    const { record, timeMap } = defined(lab.recording);
+    const [begin = 0, end = 0] = lab.actions
+      .slice(1)
+      .filter(({ line }) => /^(partition|heal)/.test(line))
+      .map(({ position }) => timeMap.at(position));
+    const layout = layoutLanes(hostsOf(record), 400);
+    const drawFrom = (left: number): Drawn =>
+      draw(record, layout, { left, width: 240, scale: 0.24 });
+    const { plot, view } = drawFrom((begin + end) / 2);
+    expect(plot.cuts).toMatchObject([{ left: 0, right: 240, links: [] }]);
+    const [period] = plot.cuts;
+    const label = cutLabel(cutNames(defined(period), nameOf), defined(period), view);
+    expect(label?.text).toBe("Partition: S1, S2, S5 | S3, S4");
+    const enclosed = [...layout.lanes].filter(([, y]) =>
+      enclosures(defined(period), layout).some(({ top, bottom }) => top < y && y < bottom),
+    );
+    expect(enclosed.map(([host]) => host)).toEqual(["s3", "s4"]);
+    expect(drawFrom(end + 1).plot.cuts).toEqual([]);
+    expect(drawFrom(0).plot.cuts).toEqual([]);
+  });
+
+  test.each([
+    ["s1>s3 s3>s1", "Blocked: S1–S3"],
+    ["s2>c1", "Blocked: S2→C1"],
+    ["s1>s2 s1>s3", "Blocked: S1→S2, S1→S3"],
+    ["s1>s2 s2>s1 s1>s3 s3>s1 s2>s3", "Partition: S2, S3 | S1 · Blocked: S2→S3"],
+  ])("are a partition only if no link joins the sides: %s", (text, name) => {
+    const directions = text
+      .split(" ")
+      .map((link) => ({ from: link.slice(0, 2), to: link.slice(3) }));
+    const cuts = groupCuts(directions, ["s1", "s2", "s3"]);
+    expect(cutNames(cuts, nameOf)[0]).toBe(name);
+  });
+});
