@@ -4,7 +4,7 @@ import { applyPalette, GIFEncoder, quantize } from "gifenc";
 /** The last color of each palette is transparent. */
 const TRANSPARENT = 255;
 const KEEP_PREVIOUS_FRAME = 1;
-/** So many colors are not rounded, or else a moving piece would leave a trail on the background. */
+/** The number of colors that are not rounded. A rounded background would show trails. */
 const EXACT_COLORS = 32;
 
 const channelsOf = (color: number): number[] => [
