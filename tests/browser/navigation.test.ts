@@ -62,6 +62,7 @@ test("the way back to a lesson survives further detours and a reload", async ({ 
   const answer = page.locator("[data-mode=question]:not([data-seeking]) [data-answer]").first();
   while (!(await answer.isVisible())) await page.keyboard.press("PageDown", { delay: 100 });
   await answer.click();
+  await page.locator("[data-mode=reading]").waitFor();
   await page.evaluate(() => (window.location.hash = "#/lesson/write-path/end"));
   await page.getByRole("link", { name: "Next lesson" }).click();
   await page.locator("[data-part=four]").waitFor();
@@ -69,6 +70,27 @@ test("the way back to a lesson survives further detours and a reload", async ({ 
   await choose(/^Main menu/, "Course");
   await page.locator("[data-course-item=write-path][aria-current]").waitFor();
   expect(await axeFindings(page)).toEqual([]);
+  await close();
+});
+
+test("an answer counts even if the lesson is left before the simulator has loaded", async ({
+  lab,
+}) => {
+  const { promise: held, resolve: release } = Promise.withResolvers<void>();
+  const { page, close } = await lab.open({
+    calm: true,
+    route: "#/lesson/write-path",
+    prepare: async (page) => {
+      await page.route("**/worker-*.js", (route) => held.then(() => route.continue()));
+    },
+  });
+  const answer = page.locator("[data-mode=question] [data-answer]").first();
+  while (!(await answer.isVisible())) await page.keyboard.press("PageDown", { delay: 100 });
+  await answer.click();
+  await page.evaluate(() => (window.location.hash = "#/lesson/write-path/end"));
+  await page.locator(".lesson").waitFor({ state: "detached" });
+  release();
+  await page.getByRole("link", { name: "Next lesson" }).waitFor();
   await close();
 });
 

@@ -442,11 +442,7 @@ export class Lesson {
 
   /** Cancels what is in progress. Returns a test that is true until the next navigation. */
   #navigate(): () => boolean {
-    // A prediction counts even if the user leaves while its run is playing.
-    if (this.#isAdvancing && !this.#isExplained && !this.#practice) {
-      const { step, choice, answer } = this;
-      if (step.is === "question" && answer !== null) this.#report(step, choice === answer);
-    }
+    if (this.#isAdvancing && !this.#isExplained && !this.#practice) this.#reportInterrupted();
     const navigation = ++this.#navigation;
     this.#isAdvancing = false;
     this.#showsVariant = false;
@@ -485,6 +481,22 @@ export class Lesson {
     const isSkipped = step.is === "question" && this.#choice === null;
     const isRestored = this.#wasAnswered && this.solved;
     if (!this.#practice && !isSkipped && !isRestored) this.#record?.update();
+  }
+
+  /** A prediction counts even if the user leaves before its run has played, or has even loaded. */
+  #reportInterrupted(): void {
+    const { step, choice, answer } = this;
+    if (step.is !== "question") return;
+    if (answer !== null) return this.#report(step, choice === answer);
+    if (choice === null) return;
+
+    void this.#enqueue(async () => {
+      if (!(await this.#openRun(step.run, step.position))) return;
+      const correctChoice = await this.#predict(step);
+      if (correctChoice === null) return;
+      this.#onresult(step, choice === correctChoice, choice);
+      this.#record?.update();
+    });
   }
 
   #leaveMistake(): void {
@@ -529,16 +541,21 @@ export class Lesson {
   }
 
   async #open(): Promise<void> {
+    if (!(await this.#openRun(this.step.run, this.#position))) return;
+    this.#lab.player.seekPosition(this.#position);
+    this.#lab.select(null);
+  }
+
+  /** Opens a run at a position, unless the lab has that run unchanged. Returns false on failure. */
+  async #openRun(run: string, position: number): Promise<boolean> {
     const lab = this.#lab;
-    const { run } = this.step;
-    if (this.#opened?.run !== run || this.#opened.edits !== lab.editCount) {
-      this.#opened = null;
-      if (!(await lab.opener.openPrepared(this.content.runs.get(run)?.link ?? "", this.#position)))
-        return;
-      this.#opened = { run, edits: lab.editCount };
-    }
-    lab.player.seekPosition(this.#position);
-    lab.select(null);
+    if (this.#opened?.run === run && this.#opened.edits === lab.editCount) return true;
+
+    this.#opened = null;
+    const link = this.content.runs.get(run)?.link ?? "";
+    if (!(await lab.opener.openPrepared(link, position))) return false;
+    this.#opened = { run, edits: lab.editCount };
+    return true;
   }
 
   #enqueue(seek: () => Promise<void>): Promise<void> {
@@ -550,8 +567,11 @@ export class Lesson {
   async #computeAnswer(isCurrent: () => boolean): Promise<void> {
     const { step } = this;
     if (step.is !== "question") return;
-    const place = { branch: LESSON_BRANCH, position: step.position };
-    const answer = await this.#lab.queries.predict(step.line, place);
+    const answer = await this.#predict(step);
     if (isCurrent()) this.#answer = answer;
+  }
+
+  #predict({ line, position }: Question): Promise<string | null> {
+    return this.#lab.queries.predict(line, { branch: LESSON_BRANCH, position });
   }
 }
