@@ -97,6 +97,23 @@ test("on a phone, a failed attempt is explained and can be undone", async ({ lab
   await close();
 });
 
+test.for([
+  { route: "locks/hand-over", offers: ["disconnect"], subject: "c1" },
+  { route: "lost-disks/replace-disks", offers: ["wipe-s1", "wipe-s3"], subject: "s1" },
+])("on a small phone, the feedback of $route leaves its subject in view", async (task, { lab }) => {
+  const size = { width: 390, height: 664 };
+  const { page, close } = await lab.open({ route: `#/lesson/${task.route}`, size, calm: true });
+  for (const name of task.offers) {
+    await page.locator(`.lesson:not([data-seeking], :has([data-busy])) [data-offer=${name}]`).tap();
+  }
+  await playTo(page, "[data-outcome]");
+  await page.locator(`.board [data-host=${task.subject}]`).first().waitFor();
+  const topOf = async (selector: string) => (await page.locator(selector).boundingBox())?.y ?? NaN;
+  expect(await topOf(".lesson .board")).toBe(await topOf(".lesson .middle"));
+  expect(await topOf("[data-outcome]")).toBeGreaterThanOrEqual(await topOf(".lesson .aside"));
+  await close();
+});
+
 test("reading a summary and a sweep does not finish a lesson", async ({ lab }) => {
   const { page, close } = await lab.open({ route: "#/lesson/two-leaders/end", calm: true });
   const finished = () => page.evaluate(() => localStorage.getItem("zablab.lessons"));

@@ -213,6 +213,7 @@
     {
       swept: sweep,
       violated: isViolated,
+      failed: lesson.attempt?.outcome?.is === "fail",
       projected: projection,
       banded: projection && hasPicture && !hasDetails && lesson.passage.code === null,
       brief:
@@ -606,13 +607,24 @@
       width: auto;
       max-width: none;
       padding: 0.25rem 0.625rem 0.5rem;
-      background: none;
       font-size: 0.9375rem;
       overflow: visible;
     }
 
     .alone .aside {
       padding-top: 0.75rem;
+    }
+
+    /* A task's feedback is about the picture, so it scrolls without it. */
+    [data-mode="task"] .aside {
+      flex: 0 1 auto;
+      min-height: 5rem;
+      overflow-y: auto;
+    }
+
+    /* The reason for a failure needs the room of the instruction. */
+    .failed .top :global(.body) {
+      display: none;
     }
   }
 

@@ -12,7 +12,7 @@
   import Paragraphs from "./Paragraphs.svelte";
   import RichText from "./RichText.svelte";
   import TaskHelp from "./TaskHelp.svelte";
-  import { labelOf, plainText, replyOf, type Section } from "./parse-text";
+  import { labelOf, plainText, type Section } from "./parse-text";
 
   type Props = {
     lab: LabWith<"refuse">;
@@ -46,9 +46,7 @@
 
   const { outcome, hints } = $derived(attempt);
   const { offers, after_us, wait_us } = $derived(attempt.section);
-  const reply = $derived(
-    outcome && outcome.is !== "solved" ? replyOf(section, outcome.is, outcome.name) : undefined,
-  );
+  const reply = $derived(attempt.feedbackIn(section));
   const hasFailed = $derived(outcome?.is === "fail");
   const hintsBeforeReply = $derived(reply ? untrack(() => hints) : 0);
   const isHintLatest = $derived(hints > hintsBeforeReply);
@@ -93,10 +91,11 @@
     if (lab.problem?.kind === "run") lab.refuse(t("lesson.impossible", { action }));
   }
 
-  /** Shows new text, and as many of the buttons as fit with it. */
+  /** Shows new text from its beginning, and as many of the buttons as fit with it. */
   function reveal(element: Element): void {
     const task = element.closest(".task");
-    for (const one of [task?.querySelector("[data-go-back]") ?? task, element])
+    const buttons = task?.querySelector("[data-go-back]") ?? task;
+    for (const one of [buttons, element, element.firstElementChild])
       one?.scrollIntoView({ block: "nearest" });
   }
 </script>

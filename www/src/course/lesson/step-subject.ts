@@ -8,12 +8,15 @@ import { shownPassage } from "./shown-passage";
 
 /**
  * Adds the names in the shown heading and body to the step's `@focus`. The answers to a question
- * and its explanation do not count while it is open. Both languages follow the English text.
+ * and its explanation do not count while it is open, and a task's feedback counts instead of the
+ * task. Both languages follow the English text.
  */
 export function stepSubject(lesson: Lesson, focus: Focus): Subject {
-  const { heading, body } = shownPassage(lesson, lesson.section);
+  const feedback = lesson.attempt?.feedbackIn(lesson.section);
+  const { heading, body } = feedback ?? shownPassage(lesson, lesson.section);
+  const points = feedback ? [...feedback.extras, ...feedback.items] : [];
   const fill = lesson.practice?.fill ?? ((text: string) => text);
-  const texts = [heading, ...body.split("\n")].map(fill);
+  const texts = [heading, ...points, ...body.split("\n")].map(fill);
   const named = subjectOf(texts.flatMap((text) => namesIn(partsIn(lesson.prose, text))));
   return withFocusInView(named, focus);
 }

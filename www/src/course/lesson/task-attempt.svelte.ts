@@ -10,7 +10,7 @@ import { toldOfLine } from "./lesson-beats";
 import type { Pace } from "./layout";
 import type { ClipPlayer } from "./clip-player.svelte";
 import type { Condition, Task } from "./steps";
-import { replyOf, type Section } from "./parse-text";
+import { type Reply, replyOf, type Section } from "./parse-text";
 
 export type Outcome = { is: "solved" } | Condition;
 
@@ -100,6 +100,12 @@ export class TaskAttempt {
   /** Null while there is nothing to report. */
   get outcome(): Outcome | null {
     return this.#outcome;
+  }
+  /** Returns what the task's section, in either language, says about a failure or a wrong turn. */
+  feedbackIn(section: Section): Reply | undefined {
+    const { outcome } = this;
+    if (!outcome || outcome.is === "solved") return undefined;
+    return replyOf(section, outcome.is, outcome.name);
   }
 
   /** The actions that a selected piece offers. */
