@@ -50,7 +50,8 @@ export function snapshot(root: Element, paint: Paint): Drawing {
       const text = escapeXml(element.selectedOptions[0]?.text ?? "");
       return `<text ${position} font-size="${size}"${paint("fill", style.color)}>${text}</text>`;
     }
-    const children = [...element.childNodes].map((node) => {
+    const stacked = [...element.childNodes].sort((a, b) => zIndexOf(a) - zIndexOf(b));
+    const children = stacked.map((node) => {
       if (node instanceof Text) return serializeText(node, style);
       return node instanceof Element ? serialize(node) : "";
     });
@@ -78,6 +79,11 @@ export function snapshot(root: Element, paint: Paint): Drawing {
     width: Math.round(bounds.width * scale),
     height: Math.round(bounds.height * scale),
   };
+}
+
+/** SVG paints in the order of its markup. */
+function zIndexOf(node: Node): number {
+  return node instanceof Element ? parseInt(getComputedStyle(node).zIndex) || 0 : 0;
 }
 
 const rectAttributes = ({ x, y, width, height }: Rect): string =>
