@@ -17,21 +17,11 @@
     lab: RecordedLab;
     /** Above the timeline. */
     notice?: Snippet;
-    /** Entries for the header's menu, before the links to other pages. */
-    items?: readonly MenuEntry[];
     panels?: CustomPanels;
     /** Replaces the banner of a saved recording. */
     fileBanner?: Snippet;
   };
-  let {
-    lab,
-    items = [],
-    panels = {},
-    banner: presentBanner,
-    fileBanner,
-    notice,
-    ...props
-  }: Props = $props();
+  let { lab, panels = {}, banner: presentBanner, fileBanner, notice, ...props }: Props = $props();
 
   let workbench = $state<Workbench>();
 
@@ -42,10 +32,9 @@
 
   setCustomPanels(() => panels);
 
-  const menu: MenuEntry[] = $derived([
-    ...items,
-    ...pagesOf("real").map(([page, href]) => ({ label: t(`nav.${page}`), href })),
-  ]);
+  const menu: MenuEntry[] = $derived(
+    pagesOf("real").map(([page, href]) => ({ label: t(`nav.${page}`), href })),
+  );
 
   const onclose = (): void => void (props.workspace.dialog = null);
 

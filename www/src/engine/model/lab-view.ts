@@ -1,6 +1,6 @@
 // The read-only view of a lab's run. Its properties are reactive, unless they say otherwise.
-import type { Frame, Host, Request, StoryView } from "../types";
-import type { ActionAt, Arrival, BranchRecord, NarratedStep } from "./record/branch-record";
+import type { Frame, Request, StoryView } from "../types";
+import type { ActionAt, BranchRecord, NarratedStep } from "./record/branch-record";
 import type { Lane } from "./record/branches";
 import type { OpenExercise } from "./record/branching-run";
 import type { Cursor } from "./record/cursor";
@@ -14,8 +14,9 @@ import type { SelectionState } from "./commands/selection-state.svelte";
 import type { LinkView } from "./storage/share-link-query";
 import type { Refusal, SimulatorSession, Status } from "./commands/simulator-session.svelte";
 import type { Fold, TimeMap } from "./record/time-map";
-import type { MarkAt, TimelineData } from "./playback/timeline-data.svelte";
+import type { TimelineData } from "./playback/timeline-data.svelte";
 import type { TimelineRange } from "./playback/timeline-range.svelte";
+import type { Marker } from "./record/record-tracks";
 
 export class LabView {
   readonly #session: SimulatorSession;
@@ -160,11 +161,6 @@ export class LabView {
     return this.#playback.position;
   }
 
-  /** The last election notifications that a host received up to the cursor, oldest first. */
-  notifications(host: Host, limit: number): Arrival[] {
-    return this.#playback.record?.notifications(host, this.position, limit) ?? [];
-  }
-
   /** The last narrated steps up to the cursor, oldest first. */
   narratedSteps(limit: number): NarratedStep[] {
     return this.#playback.record?.narratedSteps(this.position, limit, this.showHeartbeats) ?? [];
@@ -187,7 +183,7 @@ export class LabView {
   }
 
   /** This and the next four cover the current branch as far as the user has seen it, in order. */
-  get marks(): MarkAt[] {
+  get marks(): readonly Marker[] {
     return this.#timeline.marks;
   }
 

@@ -1,12 +1,12 @@
 <!-- Renders a piece as an inline image. Without a label it is hidden from assistive technology. -->
 <script lang="ts">
   import Marks from "./Marks.svelte";
-  import type { Box, Piece } from "./marks";
+  import type { Piece } from "./marks";
 
-  type Props = { piece: Piece; scale?: number; label?: string | undefined; box?: Box };
-  let { piece, scale = 1, label, box }: Props = $props();
+  type Props = { piece: Piece; scale?: number; label?: string | undefined };
+  let { piece, scale = 1, label }: Props = $props();
 
-  const view = $derived(box ?? piece.box);
+  const view = $derived(piece.box);
 </script>
 
 <svg

@@ -1,21 +1,13 @@
 // The timeline's data. It covers only what the user has seen, although the simulator runs ahead.
 // The exception is the track of a run with an outline, which covers the whole script.
-import type { Frame, TimelineMark } from "../../types";
 import type { Lane } from "../record/branches";
 import { outlineUntil, type RunOutline } from "../record/outline";
 import type { PhaseSpan } from "../record/phases-and-outages";
 import type { Playback } from "./playback.svelte";
 import type { SimulatorSession } from "../commands/simulator-session.svelte";
+import type { Marker } from "../record/record-tracks";
 import type { Fold, Place } from "../record/time-map";
 import { TimelineRange } from "./timeline-range.svelte";
-
-/** A marker on the timeline, and the step that produced it. */
-export type MarkAt = {
-  display_ms: number;
-  position: number;
-  mark: TimelineMark;
-  frame: Frame | null;
-};
 
 export class TimelineData {
   readonly seen: TimelineRange;
@@ -48,16 +40,9 @@ export class TimelineData {
     return this.#session.run.branches.lanes(this.#playback.branch, this.#playback.heartbeats);
   });
 
-  readonly marks: MarkAt[] = $derived.by(() => {
-    const { record, timeMap } = this.#playback;
-    if (!record || !timeMap) return [];
-    return record.marks(this.#lastMark).map(({ position, mark }) => ({
-      position,
-      mark,
-      display_ms: timeMap.at(position),
-      frame: record.frame(position) ?? null,
-    }));
-  });
+  readonly marks: readonly Marker[] = $derived.by(
+    () => this.#playback.record?.marks(this.#lastMark) ?? [],
+  );
 
   /** The part of the run's outline that the current branch shares and has loaded. */
   readonly outline: RunOutline | null = $derived.by(() => {

@@ -48,8 +48,6 @@ export type Place = { position: number; fraction: number };
  */
 export type Fold = { display_ms: number; from_us: number; length_us: number; until: number };
 
-export { lastNotAfter };
-
 /** Like `lastNotAfter`, for elements that are sorted by a key. */
 export function lastNotAfterBy<T>(
   sorted: readonly T[],

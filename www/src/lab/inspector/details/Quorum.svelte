@@ -3,14 +3,14 @@
   import type { QuorumProgress } from "../../../engine/types";
   import { formatZxid } from "../../../i18n/format";
   import { t } from "../../../i18n/t.svelte";
+  import { countedIn } from "../../../stage/pieces/slot";
   import { serverName } from "../names";
   import Section from "../Section.svelte";
-  import { subjectOf } from "./message-status";
   import Slots from "./Slots.svelte";
 
   let { progress }: { progress: QuorumProgress } = $props();
 
-  const subject = $derived(subjectOf(progress));
+  const subject = $derived(countedIn(progress));
   const title = $derived(
     t(`inspector.quorum.${subject}`, {
       zxid: progress.zxid ? formatZxid(progress.zxid) : "",

@@ -1,7 +1,8 @@
 // The status of a message, and the quorum that it contributes to.
-import type { MessageFrame, QuorumKind, QuorumProgress, ServerFrame } from "../../../engine/types";
+import type { MessageFrame, QuorumProgress, ServerFrame } from "../../../engine/types";
 import { serverHost } from "../../../engine/model/hosts";
 import type { FlightNow } from "../../../engine/model/picture/picture";
+import { type Counted, countedIn } from "../../../stage/pieces/slot";
 
 export type MessageStatus = "lost" | "held" | "blocked" | "inFlight";
 
@@ -11,14 +12,7 @@ export function statusOf({ lost, held, cut }: FlightNow): MessageStatus {
   return cut ? "blocked" : "inFlight";
 }
 
-/** `reports` are the FOLLOWERINFO packets that a leader collects before it chooses its epoch. */
-export type QuorumSubject = QuorumKind | "reports";
-
-export function subjectOf({ of, epoch }: QuorumProgress): QuorumSubject {
-  return of === "promises" && epoch === null ? "reports" : of;
-}
-
-const SUBJECTS: Partial<Record<string, readonly QuorumSubject[]>> = {
+const SUBJECTS: Partial<Record<string, readonly Counted[]>> = {
   FOLLOWERINFO: ["reports"],
   LEADERINFO: ["promises"],
   ACKEPOCH: ["promises"],
@@ -34,7 +28,7 @@ export function quorumFor(
 ): QuorumProgress | null {
   const ends = servers.filter(({ sid }) => [from, to].includes(serverHost(sid)));
   const matches = (progress: QuorumProgress): boolean => {
-    if (!SUBJECTS[kind]?.includes(subjectOf(progress))) return false;
+    if (!SUBJECTS[kind]?.includes(countedIn(progress))) return false;
     return (
       progress.of !== "acks" ||
       (progress.zxid?.epoch === zxid?.epoch && progress.zxid?.counter === zxid?.counter)
