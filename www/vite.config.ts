@@ -58,8 +58,6 @@ const V8_FLAGS = [
   "--min-semi-space-size=64",
   "--max-semi-space-size=64",
   "--no-wasm-stack-checks",
-  // Node refuses to start with an unknown flag, and this one is experimental in version 20.
-  ...(process.versions.node.startsWith("20.") ? ["--wasm-inlining"] : []),
 ];
 
 // All URLs are relative, so that the output works under any path.

@@ -1,7 +1,7 @@
 // Checks that every `@focus` of the stories and the lessons names something that is drawn.
 import { LESSONS } from "../../src/course/lesson/catalogue";
 import type { ScenarioText } from "../../src/course/stories/scenario-text";
-import { WorkerClient } from "../../src/engine/worker-client";
+import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
 import { loadMessages } from "../../src/i18n/t.svelte";
 import { simulatorPort } from "../simulator-port";
 import { readTopic } from "../stories/resolve-texts";
@@ -11,14 +11,11 @@ import { type Screen, undrawnFocus } from "./undrawn";
 // Some parts are only a text. A build can load modules only while it imports this one.
 await loadMessages();
 
-const ignore = (): void => undefined;
-
 /** `topics` has the resolved texts of each topic's scenarios. */
 export async function focusErrors(
   topics: ReadonlyMap<string, readonly ScenarioText[]>,
 ): Promise<string[]> {
-  const listeners = { loading: ignore, ready: ignore, failed: ignore };
-  const simulator = new WorkerClient(await simulatorPort(), listeners);
+  const simulator = spareCore(await simulatorPort());
   const errors: string[] = [];
 
   for (const [topic, texts] of topics) {

@@ -7,8 +7,8 @@ import type { Tree } from "../../src/engine/model/record/data-history";
 import { foldFrames } from "../../src/engine/model/record/fold-frames";
 import { type Picture, pictureAt } from "../../src/engine/model/picture/picture";
 import type { QuorumProgress, Sid } from "../../src/engine/types";
-import { WorkerClient } from "../../src/engine/worker-client";
 import type { Look } from "../../src/course/stories/scenario-text";
+import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
 import { fileOf, findScenario } from "../../src/manual/scenarios";
 import { serversInSeatOrder } from "../../src/stage/ensemble/seat-order";
 import { logsTable, type Table } from "../../src/stage/logs/align-by-zxid";
@@ -35,8 +35,6 @@ export type CoverState = {
 };
 
 type Covers = { text: WrittenScenario; states: CoverState[] };
-
-const ignore = (): void => undefined;
 
 const read = (path: string): Promise<string> =>
   readFile(new URL(`../../../${path}`, import.meta.url), "utf8");
@@ -78,13 +76,9 @@ export async function coverStatesOf(id: string): Promise<Covers> {
 export async function playScript(
   played: string,
 ): Promise<{ record: BranchRecord; marks: ReadonlyMap<string, number> }> {
-  const client = new WorkerClient(await simulatorPort(), {
-    loading: ignore,
-    ready: ignore,
-    failed: ignore,
-  });
+  const client = spareCore(await simulatorPort());
   const run = new BranchingRun(client);
-  const { cursor } = await run.open({ played, from: Infinity }, ignore);
+  const { cursor } = await run.open({ played, from: Infinity }, () => undefined);
   client.close();
   const record = run.branches.record(cursor.branch);
   if (!record) throw new Error("its run has no frames");

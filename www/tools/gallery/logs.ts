@@ -3,6 +3,7 @@ import { formatZxid } from "../../src/i18n/format";
 import { t } from "../../src/i18n/t.svelte";
 import { COVER } from "../../src/course/stories/cards";
 import { barEnd, baseSpans, type Row } from "../../src/stage/logs/align-by-zxid";
+import { endOf } from "../../src/stage/logs/layout";
 import { bar, packet } from "../../src/stage/logs/shapes";
 import { at, type Mark, type Piece, type Size } from "../../src/stage/pieces/marks";
 import { label } from "../../src/stage/pieces/text";
@@ -51,9 +52,6 @@ function columnsOf({ logs }: CoverState, height: number): Columns {
   }
   return { first, pitch, tile: { width, height, size } };
 }
-
-/** Returns the last column of a log, or -1 if the log is empty. */
-const endOf = ({ cells, base }: Row): number => Math.max(base?.end ?? -1, ...cells.keys());
 
 /** Returns the right edge of a log and of the synchronization mode after it. */
 function rightOf(row: Row, { first, pitch, tile }: Columns): number {

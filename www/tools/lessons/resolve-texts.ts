@@ -2,15 +2,14 @@
 import { parseAnswer, type Section } from "../../src/course/lesson/parse-text";
 import type { ResolvedTexts } from "../../src/course/lesson/prose";
 import { type LessonRun, lessonOf, PRACTICE, type Step } from "../../src/course/lesson/steps";
+import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
 import type { Frame } from "../../src/engine/types";
-import { WorkerClient } from "../../src/engine/worker-client";
+import type { WorkerClient } from "../../src/engine/worker-client";
 import { namesIn, type RichPart } from "../../src/i18n/parts";
 import { simulatorPort } from "../simulator-port";
 import { resolverOf } from "../stories/run-names";
 import { candidatesIn, richPartsOf } from "../stories/split-names";
 import { templatesOf } from "./practice-templates";
-
-const ignore = (): void => undefined;
 
 /** `files` are those of the lesson's directory, by name. Throws if a run cannot be played. */
 export async function resolveLesson(files: Record<string, string>): Promise<ResolvedTexts> {
@@ -19,8 +18,7 @@ export async function resolveLesson(files: Record<string, string>): Promise<Reso
   const textsAt = (step: string): string[] =>
     sections.filter(({ name }) => name === step).flatMap(textsOf);
 
-  const listeners = { loading: ignore, ready: ignore, failed: ignore };
-  const simulator = new WorkerClient(await simulatorPort(), listeners);
+  const simulator = spareCore(await simulatorPort());
   const resolved = new Map<string, RichPart[]>();
   for (const [name, run] of runs) {
     const ownSteps = steps.filter((step) => step.run === name);

@@ -2,8 +2,9 @@
 import { readFile } from "node:fs/promises";
 
 import type { Frame, Host } from "../../src/engine/types";
-import { WorkerClient } from "../../src/engine/worker-client";
+import type { WorkerClient } from "../../src/engine/worker-client";
 import type { ScreenText, ScenarioText } from "../../src/course/stories/scenario-text";
+import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
 import type { Content } from "../../src/manual/texts";
 import { resolveFocus } from "../../src/stage/focus";
 import { simulatorPort } from "../simulator-port";
@@ -19,8 +20,6 @@ import { withSet } from "./story-set";
 /** The screens of a scenario that cannot be played have no names, and an entry in `errors`. */
 export type ResolvedTopic = { texts: ScenarioText[]; errors: string[] };
 
-const ignore = (): void => undefined;
-
 const read = (topic: string, file: string): Promise<string> =>
   readFile(new URL(`../../../lessons/scenarios/${topic}/${file}`, import.meta.url), "utf8");
 
@@ -32,8 +31,7 @@ export async function readTopic(topic: string): Promise<WrittenScenario[]> {
 }
 
 export async function resolveTopic(topic: string): Promise<ResolvedTopic> {
-  const listeners = { loading: ignore, ready: ignore, failed: ignore };
-  const simulator = new WorkerClient(await simulatorPort(), listeners);
+  const simulator = spareCore(await simulatorPort());
   const resolved: ResolvedTopic = { texts: [], errors: [] };
   const confirmed = await confirmedScenarios();
   for (const text of await readTopic(topic)) {
