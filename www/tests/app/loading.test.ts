@@ -1,5 +1,5 @@
 // While a page opens a run, it must show no other state of it than the one that was asked for.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { Launcher } from "../../src/app/launcher.svelte";
 import { Challenge } from "../../src/course/challenge/challenge.svelte";
@@ -12,10 +12,8 @@ import type { ParentChannel } from "../../src/teach/embed/parent-channel";
 import { EmbedSession } from "../../src/teach/embed/embed-session.svelte";
 import { parseOptions } from "../../src/teach/embed/url-options";
 import { defined } from "../support/defined";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 import { labAfter } from "../support/scripted";
-
-beforeAll(loadCore);
 
 const ignore = (): void => undefined;
 

@@ -1,5 +1,5 @@
 // The beats of a story's clips: their notation, and the player. sweeps/story-clips.test.ts plays all.
-import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
+import { beforeEach, describe, expect, test } from "vitest";
 
 import { instantAt, type Timing } from "../../src/course/clips/timing";
 import { TOUR } from "../../src/course/stories/stories";
@@ -14,11 +14,10 @@ import { readingTime } from "../../src/i18n/caption";
 import { openScenario } from "../../src/manual/open-scenario";
 import { openSource } from "../../src/teach/playlist/open-source";
 import { parseBeats } from "../../tools/stories/parse-beats";
+import { drawFrames, stubFrames } from "../support/animation-frames";
 import { defined } from "../support/defined";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 import { SERVING } from "../support/scripted";
-
-beforeAll(loadCore);
 
 const parsed = (selector: string) =>
   defined(parseBeats("m", { en: [`@beat ${selector}: It votes: 1:2.`], "zh-CN": ["@beat 甲"] })[0]);
@@ -77,20 +76,14 @@ test("the cursor does not go back when rounding reaches the end of a segment", (
 });
 
 describe("a story's player", () => {
-  let frames: ((ms: number) => void)[] = [];
   let clock_ms = 0;
 
-  beforeEach(() => {
-    frames = [];
-    vi.stubGlobal("requestAnimationFrame", (draw: (ms: number) => void) => frames.push(draw));
-    vi.stubGlobal("cancelAnimationFrame", () => (frames = []));
-  });
-  afterEach(() => vi.unstubAllGlobals());
+  beforeEach(stubFrames);
 
   async function pass(ms: number) {
     for (let passed = 0; passed < ms; passed += 50) {
       clock_ms += 50;
-      for (const draw of frames.splice(0)) draw(clock_ms);
+      drawFrames(clock_ms);
       await Promise.resolve();
     }
   }

@@ -1,7 +1,7 @@
 // Plays every challenge through the page's model: its scripted attempts, solution and answers.
 import { readFileSync } from "node:fs";
 
-import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 
 import { CHALLENGES } from "../../src/course/outline/challenges";
 import { Challenge } from "../../src/course/challenge/challenge.svelte";
@@ -21,9 +21,10 @@ import {
 } from "../../src/course/lesson/parse-text";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { parseAttempts, SOLVED, withoutPlayback } from "../../tools/check-attempts";
+import { stubFrames } from "../support/animation-frames";
 import { defined } from "../support/defined";
 import { thinned } from "../support/part";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
 const ROOT = new URL("../../../lessons/challenges/", import.meta.url);
 const IDS = Object.keys(import.meta.glob("../../../lessons/challenges/*/en.md")).map(
@@ -33,16 +34,11 @@ const idsOf = (kind: string): string[] =>
   CHALLENGES.filter((entry) => entry.kind === kind).map(({ id }) => id);
 
 let lab: Lab;
-beforeAll(loadCore);
 beforeEach(() => {
-  vi.stubGlobal("requestAnimationFrame", () => 0);
-  vi.stubGlobal("cancelAnimationFrame", () => undefined);
+  stubFrames();
   lab = new Lab(realPort());
 });
-afterEach(() => {
-  lab.dispose();
-  vi.unstubAllGlobals();
-});
+afterEach(() => lab.dispose());
 
 async function open(id: string): Promise<{
   challenge: Challenge;

@@ -1,6 +1,6 @@
 // What the outage stories draw beside their views, on runs of the real simulator.
 import { readFile } from "node:fs/promises";
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { STORY_ROWS } from "../../src/course/stories/stories";
 import { calmPicture } from "../../src/course/story-player/calm-picture";
@@ -9,21 +9,17 @@ import { outsideState } from "../../src/course/story-player/drawings/outside-fil
 import { quorumRows } from "../../src/course/story-player/drawings/quorum-rows";
 import { compareWithFix } from "../../src/course/story-player/fix-comparison";
 import { BranchingRun } from "../../src/engine/model/record/branching-run";
-import { WorkerClient } from "../../src/engine/worker-client";
+import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
 import { loadTopicTexts } from "../../src/manual/load-scenario-texts";
 import { ephemeralNotes } from "../../src/stage/ensemble/reason-notes";
 import { parseScenarioTexts } from "../../tools/stories/parse-texts";
 import { defined } from "../support/defined";
 import { stepPictureAt } from "../support/step-pictures";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
 const ignore = (): void => undefined;
 
-let client: WorkerClient;
-beforeAll(async () => {
-  await loadCore();
-  client = new WorkerClient(realPort(), { loading: ignore, ready: ignore, failed: expect.fail });
-});
+const client = spareCore(realPort());
 
 async function sourceOf(id: string) {
   const text = defined((await loadTopicTexts("outages")).find(({ key }) => key === id));

@@ -1,12 +1,12 @@
 // The drills: what they ask, and that the answers cannot be guessed.
 import { beforeAll, describe, expect, test } from "vitest";
 
-import { WorkerClient } from "../../src/engine/worker-client";
 import { DRILL_NAMES, type DrillName, parseDrill } from "../../src/course/outline/drills";
 import { CHOICES, EPOCH_CHOICES } from "../../src/course/drills/decisions";
 import { type Drill, generateDrill } from "../../src/course/drills/generate-drill";
 import { explanationOf } from "../../src/course/drills/wording";
-import { loadCore, realPort } from "../support/real";
+import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
+import { realPort } from "../support/real";
 
 const SEEDS = 20;
 const ANSWERS: Record<DrillName, string[]> = {
@@ -15,12 +15,7 @@ const ANSWERS: Record<DrillName, string[]> = {
   acks: Object.keys(CHOICES.ack),
 };
 
-let client: WorkerClient;
-beforeAll(async () => {
-  await loadCore();
-  const ignore = (): void => undefined;
-  client = new WorkerClient(realPort(), { loading: ignore, ready: ignore, failed: expect.fail });
-});
+const client = spareCore(realPort());
 
 describe.each(DRILL_NAMES)("the drill %s", (name) => {
   const drills: Drill[] = [];

@@ -1,5 +1,5 @@
 // The conversion at startup of what earlier releases have stored in the browser.
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, test } from "vitest";
 
 import browser from "../../../tests/released/3e6f5fc/browser.json";
 import progress from "../../../tests/released/3e6f5fc/progress.json";
@@ -22,7 +22,6 @@ afterEach(() => {
   openTab();
   for (const key of Object.values(KEYS)) writeText("browser", key, null);
   writeText("tab", PREVIOUS_RUN, null);
-  vi.unstubAllGlobals();
 });
 
 function storeOldValues(): void {

@@ -1,5 +1,5 @@
 // The editorial rules of the route "Zab in one hour", checked on its screens as they play.
-import { afterEach, beforeAll, expect, test, vi } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 
 import { cardOf, LESSONS } from "../../src/course/lesson/catalogue";
 import { settingAt } from "../../src/course/lesson/layout";
@@ -21,7 +21,8 @@ import { setLanguage } from "../../src/i18n/t.svelte";
 import { checkShortVersion, type Report } from "../../tools/check-lesson";
 import { shortTexts } from "../../tools/lessons/short-version";
 import { defined } from "../support/defined";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
+import { openTab } from "../support/tabs";
 
 const lessons = await Promise.all(
   IDS.map(async (id) => ({ id, content: defined(await loadShortVersion(id)) })),
@@ -41,11 +42,9 @@ const HANG_MS = 300_000;
 const reports = new Map<string, Report>();
 
 beforeAll(async () => {
-  await loadCore();
   for (const id of IDS) reports.set(id, defined(await checkShortVersion(id)));
   await setLanguage("en");
 }, HANG_MS);
-afterEach(() => vi.unstubAllGlobals());
 
 /** Each text of the route with the captions that follow it, in the order of reading. */
 function passages(): string[] {
@@ -153,9 +152,7 @@ test("the route takes 45 to 60 minutes", () => {
 });
 
 test("a short version has its own place and tick, and the whole lesson counts for it", () => {
-  const storage = new Map<string, string>();
-  const getItem = (key: string) => storage.get(key) ?? null;
-  vi.stubGlobal("window", { localStorage: { getItem, setItem: storage.set.bind(storage) } });
+  openTab();
   progress.clearProgress();
   const done = (): string[] => SHORT_ROUTES.hour.filter(isDone).map(({ id }) => id);
 

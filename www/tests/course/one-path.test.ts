@@ -1,5 +1,5 @@
 // A learner who presses only the main button, from empty storage to the end of the course.
-import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, test } from "vitest";
 
 import { lessonsOf } from "../../src/course/lesson/course-paths";
 import type { Lesson } from "../../src/course/lesson/lesson.svelte";
@@ -19,24 +19,19 @@ import { loadMissed } from "../../src/course/review/missed-questions";
 import { markSeen } from "../../src/course/stories/seen-stories";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { withoutPlayback } from "../../tools/check-attempts";
+import { stubFrames } from "../support/animation-frames";
 import { defined } from "../support/defined";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
+import { openTab } from "../support/tabs";
 
 let lab: Lab;
-beforeAll(loadCore);
 beforeEach(() => {
-  const storage = new Map<string, string>();
-  const getItem = (key: string) => storage.get(key) ?? null;
-  vi.stubGlobal("window", { localStorage: { getItem, setItem: storage.set.bind(storage) } });
-  vi.stubGlobal("requestAnimationFrame", () => 0);
-  vi.stubGlobal("cancelAnimationFrame", () => undefined);
+  openTab();
+  stubFrames();
   progress.clearProgress();
   lab = new Lab(realPort());
 });
-afterEach(() => {
-  lab.dispose();
-  vi.unstubAllGlobals();
-});
+afterEach(() => lab.dispose());
 
 /** What a question or a task asks, whichever lesson and version it is in. */
 function askedIn({ step, content }: Lesson): string {

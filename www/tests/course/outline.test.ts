@@ -1,5 +1,5 @@
 // The order of the course, where Continue leads, and the way back from a detour.
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 
 import { pageOf } from "../../src/app/learn-route";
 import { LESSONS } from "../../src/course/lesson/catalogue";
@@ -32,14 +32,12 @@ import { recordSolved } from "../../src/course/outline/solved-challenges";
 import { markSeen } from "../../src/course/stories/seen-stories";
 import { routeOf } from "../../src/ui/route";
 import { forgetWayBack, type Place, wayBackFrom } from "../../src/ui/way-back";
+import { openTab } from "../support/tabs";
 
 beforeEach(() => {
-  const storage = new Map<string, string>();
-  const getItem = (key: string) => storage.get(key) ?? null;
-  vi.stubGlobal("window", { localStorage: { getItem, setItem: storage.set.bind(storage) } });
+  openTab();
   clearProgress();
 });
-afterEach(() => vi.unstubAllGlobals());
 
 test("every lesson, drill and challenge is listed once, under an id of its own", () => {
   const ids = new Set([...LESSONS, ...DRILL_NAMES, ...CHALLENGES.map(({ id }) => id)]);

@@ -1,24 +1,18 @@
 // Early pictures: the first run before the simulator has loaded, and a link's final state before
 // its steps have.
-import { readFile } from "node:fs/promises";
-import { beforeAll, expect, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 
 import taps from "virtual:door-taps";
 import door from "virtual:front-door";
 import known from "virtual:first-run";
 import { ahead } from "../../src/engine/prerecorded-responses";
 import type { FromWorker, Port, ToWorker } from "../../src/engine/worker-client";
-import init, { Core } from "../../src/engine/wasm/zablab_wasm.js";
+import { Core } from "../../src/engine/wasm/zablab_wasm.js";
 import { FREE_PLAY, freePlayScript } from "../../src/engine/model/setups/free-play";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { FIRST_TAPS, linesOf, seekTapTime } from "../../src/lab/toy/first-taps";
 import { DOOR_SCRIPT } from "../../src/lab/toy/run";
 import { actionsOf, DEFAULT, scriptOf } from "../../src/engine/model/setups/presets";
-
-beforeAll(async () => {
-  const module = new URL("../../src/engine/wasm/zablab_wasm_bg.wasm", import.meta.url);
-  await init({ module_or_path: await readFile(module) });
-});
 
 /** Imitates worker.ts with a simulator that loads when `come` is called. */
 function lateCore(): { port: Port; come: () => void; answered: number[] } {

@@ -7,10 +7,9 @@ import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import { rowsOf } from "../../src/lab/transcript/rows";
 import { defined } from "../support/defined";
 import { played } from "../support/played";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
 test("the page has the lines that `run --narrate` prints", async () => {
-  await loadCore();
   const { record } = await played(script);
   const times = rowsOf(record, record.lines.upTo(Infinity)).map(({ at_us }) =>
     (at_us / 1e6).toFixed(3),
@@ -19,7 +18,6 @@ test("the page has the lines that `run --narrate` prints", async () => {
 });
 
 test("simultaneous actions are one beat, although each has its own request", async () => {
-  await loadCore();
   const lab = new Lab(realPort());
   const actions = ["crash 1", "crash 2"];
   await lab.opener.open(`${SCRIPT_HEADER}\ngiven servers 5\ngiven established`, actions);

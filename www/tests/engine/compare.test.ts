@@ -1,5 +1,5 @@
 // Comparing two runs: one time axis, one instant, the first difference, and the outcomes.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { choosePair } from "../../src/stage/diagram/branch-pair";
 import { outcomeRows } from "../../src/stage/diagram/outcome-rows";
@@ -13,9 +13,7 @@ import type { BranchRecord } from "../../src/engine/model/record/branch-record";
 import { nearestSending } from "../../src/engine/model/diagram/diagram-span";
 import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
 import { defined } from "../support/defined";
-import { loadCore, realPort } from "../support/real";
-
-beforeAll(loadCore);
+import { realPort } from "../support/real";
 
 const timeOf = (record: BranchRecord, position: number): number =>
   record.frame(position)?.at_us ?? Infinity;

@@ -1,15 +1,14 @@
 // The facts that the page reads from the model, with the real simulator behind it.
-import { afterEach, beforeAll, describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
 
 import { linkToFile, readTextFile } from "../../src/engine/model/storage/run-file";
 import { Lab } from "../../src/engine/model/lab.svelte";
-import type { Picture } from "../../src/engine/model/picture/picture";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import { restoreRun, storeRun } from "../../src/engine/model/storage/restore-after-reload.svelte";
-import { loadCore, realPort } from "../support/real";
-
-beforeAll(loadCore);
-afterEach(() => vi.unstubAllGlobals());
+import { defined } from "../support/defined";
+import { realPort } from "../support/real";
+import { pictureOf } from "../support/scripted";
+import { openTab } from "../support/tabs";
 
 const SCRIPT = `${SCRIPT_HEADER}\ngiven servers 3\n`;
 
@@ -28,11 +27,6 @@ async function perform(lab: Lab, ...lines: string[]): Promise<void> {
     expect(await lab.edits.act(line), lab.problem?.message).toBe(true);
     await lab.player.advanceBy(200);
   }
-}
-
-function pictureOf({ picture }: Lab): Picture {
-  if (!picture) throw new Error("no run is open");
-  return picture;
 }
 
 describe("reads", () => {
@@ -98,7 +92,8 @@ test("lock znodes are listed in queue order, and an expiry has its time", async 
   expect(owners()).toEqual(["c2", "c1"]);
   await lab.player.runUntilQuiet();
   expect(owners()).toEqual(["c1"]);
-  const expiry = lab.marks.find(({ mark }) => mark === "expired")?.frame?.at_us ?? NaN;
+  const expired = defined(lab.marks.find(({ mark }) => mark === "expired"));
+  const expiry = defined(lab.frameAt(expired.position)).at_us;
   expect([...pictureOf(lab).expiredAt.keys()]).toEqual(["c2"]);
   expect((pictureOf(lab).expiredAt.get("c2") ?? NaN) - expiry).toBeLessThan(100_000);
 });
@@ -177,12 +172,7 @@ test("actions, undo and redo that are requested at once run in order", async () 
 
 describe("reopening", () => {
   test("restores branch, position, labels and undo, even past the end of the link", async () => {
-    const stored = new Map<string, string>();
-    const sessionStorage = {
-      getItem: (key: string) => stored.get(key) ?? null,
-      setItem: stored.set.bind(stored),
-    };
-    vi.stubGlobal("window", { sessionStorage });
+    const { sessionStorage } = openTab();
     const lab = await running();
     await perform(lab, "crash 1");
     await lab.edits.undo();
@@ -211,7 +201,7 @@ describe("reopening", () => {
     ]);
 
     // Earlier versions stored only the link.
-    stored.delete("zablab.view");
+    sessionStorage.removeItem("zablab.view");
     expect(await restoreRun(new Lab(realPort()))).toBe(true);
   });
 

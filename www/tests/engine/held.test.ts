@@ -1,11 +1,10 @@
 // An action between two steps takes effect at the cursor, without rewinding.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { actionsOf, DEFAULT, scriptOf } from "../../src/engine/model/setups/presets";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
-beforeAll(loadCore);
 
 test("a released message continues from where it was held", async () => {
   const lab = new Lab(realPort());

@@ -1,10 +1,9 @@
 import * as fc from "fast-check";
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { beforeEach, describe, expect, test, vi } from "vitest";
 import { Lab } from "../../src/engine/model/lab.svelte";
+import { drawFrames, pendingFrames, stubFrames } from "../support/animation-frames";
 import { portOf, TinyCore } from "../support/core";
 
-/** The pending animation frame callbacks. */
-let frames: ((now: number) => void)[] = [];
 let now = 0;
 
 async function settle(): Promise<void> {
@@ -15,22 +14,15 @@ async function settle(): Promise<void> {
 async function draw(ms: number): Promise<void> {
   for (let spent = 0; spent < ms; spent += 16) {
     now += 16;
-    const due = frames;
-    frames = [];
-    due.forEach((frame) => frame(now));
+    drawFrames(now);
     await settle();
   }
 }
 
 beforeEach(() => {
-  frames = [];
   now = 0;
-  vi.stubGlobal("requestAnimationFrame", (frame: (now: number) => void) => frames.push(frame));
-  vi.stubGlobal("cancelAnimationFrame", () => {
-    frames = [];
-  });
+  stubFrames();
 });
-afterEach(() => vi.unstubAllGlobals());
 
 async function opened(core = new TinyCore()): Promise<Lab> {
   const lab = new Lab(portOf(core));
@@ -52,7 +44,7 @@ describe("the lab", () => {
     expect(lab.picture?.servers.map(({ sid }) => sid)).toEqual([1, 2, 3]);
     expect(core.length(0)).toBeGreaterThan(10);
     expect([lab.duration, lab.lanes[0]?.seen]).toEqual([0, 0]);
-    expect(frames).toEqual([]);
+    expect(pendingFrames).toEqual([]);
     lab.dispose();
   });
 
@@ -63,7 +55,7 @@ describe("the lab", () => {
     expect(lab.displayNow).toBeGreaterThan(900);
     expect(lab.duration).toBe(lab.displayNow);
     lab.player.pause();
-    expect(frames).toEqual([]);
+    expect(pendingFrames).toEqual([]);
     const at = state(lab);
     await draw(500);
     expect(state(lab)).toBe(at);
@@ -122,7 +114,7 @@ describe("the lab", () => {
     await draw(6_000);
     expect(lab.playing).toBe(false);
     expect(lab.atEnd).toBe(true);
-    expect(frames).toEqual([]);
+    expect(pendingFrames).toEqual([]);
     expect(await lab.player.stepForward()).toBe(false);
     expect(lab.problem).toBeNull();
   });

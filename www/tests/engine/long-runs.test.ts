@@ -1,6 +1,6 @@
 // Long runs, whose idle periods have no frames: they show the same as a record with every frame,
 // and cost little.
-import { afterEach, beforeAll, describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
 
 import { isOmitted, UNABRIDGED_STEPS } from "../../src/engine/model/record/abridged-steps";
 import { Lab } from "../../src/engine/model/lab.svelte";
@@ -12,15 +12,13 @@ import { Core } from "../../src/engine/wasm/zablab_wasm.js";
 import type { Port } from "../../src/engine/worker-client";
 import { captionOf, readingTime } from "../../src/i18n/caption";
 import { MessageSelection } from "../../src/stage/diagram/message-selection.svelte";
+import { drawFrames, stubFrames } from "../support/animation-frames";
 import { defined } from "../support/defined";
 import { sweepOf } from "../support/part";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 import { Dice, randomAction } from "../support/wander";
 
 const RANDOM_RUNS = Number(process.env["LONG_RUNS"] ?? sweepOf({ short: 1, whole: 3 }));
-
-beforeAll(loadCore);
-afterEach(() => vi.unstubAllGlobals());
 
 /** Opens an established ensemble that has been idle for long enough to have abridged steps. */
 async function idleLab(servers: number, given = "", port = realPort()): Promise<Lab> {
@@ -39,14 +37,12 @@ const recordOf = (lab: Lab): BranchRecord => defined(lab.recording).record;
 
 /** Returns a function that plays for a time on a virtual clock. */
 function virtualClock(): (lab: Lab, ms: number) => Promise<void> {
-  let frames: ((now: number) => void)[] = [];
   let now = 0;
-  vi.stubGlobal("requestAnimationFrame", (frame: (now: number) => void) => frames.push(frame));
-  vi.stubGlobal("cancelAnimationFrame", () => (frames = []));
+  stubFrames();
   return async (lab, ms) => {
     lab.player.play();
     for (const end = now + ms; lab.playing && now < end; now += 100) {
-      for (const frame of frames.splice(0)) frame(now);
+      drawFrames(now);
       await new Promise((resolve) => setImmediate(resolve));
     }
   };

@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
 import {
   AHEAD_MS,
   clampSpeed,
@@ -8,8 +8,7 @@ import {
 } from "../../src/engine/model/playback/playback-speed";
 import { NEXT_FRAME, SegmentPlayer } from "../../src/engine/model/playback/segment-player";
 import { TimeMap } from "../../src/engine/model/record/time-map";
-
-afterEach(() => vi.unstubAllGlobals());
+import { drawFrames, stubFrames } from "../support/animation-frames";
 
 describe("the player", () => {
   test("carries the rest of a frame into the next segment, unless that must be drawn", () => {
@@ -26,9 +25,7 @@ describe("the player", () => {
   });
 
   test("follows the speed, does not jump after the page was hidden, and resumes its plan", () => {
-    const frames: FrameRequestCallback[] = [];
-    vi.stubGlobal("requestAnimationFrame", (frame: FrameRequestCallback) => frames.push(frame));
-    vi.stubGlobal("cancelAnimationFrame", () => frames.splice(0));
+    stubFrames();
     let ms = 0;
     const player = new SegmentPlayer(
       function* () {
@@ -37,7 +34,7 @@ describe("the player", () => {
       () => 2,
     );
     const at = (now: number) => {
-      for (const frame of frames.splice(0)) frame(now);
+      drawFrames(now);
       return ms;
     };
     player.run();

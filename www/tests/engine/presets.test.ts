@@ -1,4 +1,4 @@
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { EXAMPLE_NAMES, EXAMPLES } from "../../src/app/example-runs";
 import { Launcher } from "../../src/app/launcher.svelte";
@@ -14,9 +14,7 @@ import {
   scriptOf,
   SERVERS_MAX,
 } from "../../src/engine/model/setups/presets";
-import { loadCore, realPort } from "../support/real";
-
-beforeAll(loadCore);
+import { realPort } from "../support/real";
 
 function newLab(): { lab: Lab; launcher: Launcher } {
   const lab = new Lab(realPort());

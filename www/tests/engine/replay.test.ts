@@ -1,11 +1,10 @@
 // The WebAssembly module replays recordings of real servers exactly like the native build.
 import { readFileSync } from "node:fs";
 
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import type { Answer, Done } from "../../src/engine/types";
 import { Core } from "../../src/engine/wasm/zablab_wasm.js";
-import { loadCore } from "../support/real";
 
 const read = (name: string): Buffer =>
   readFileSync(new URL(`../../../sim/tests/recordings/${name}`, import.meta.url));
@@ -14,8 +13,6 @@ const expected = read("hashes.txt")
   .trim()
   .split("\n")
   .map((line) => line.split(" "));
-
-beforeAll(loadCore);
 
 /** Feeds a file in chunks, and returns the number of frames and the last response. */
 function replay(file: Buffer): { frames: number; last: Done } {

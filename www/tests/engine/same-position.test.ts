@@ -11,11 +11,10 @@ import type { Cursor } from "../../src/engine/model/picture/picture";
 import * as player from "../../src/engine/model/playback/playback-speed";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import { sweepOf } from "../support/part";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 import { begin, Dice, wander } from "../support/wander";
 
 beforeAll(async () => {
-  await loadCore();
   // Otherwise most of the time is spent simulating steps that are never checked.
   vi.spyOn(player as { CHUNK_STEPS: number }, "CHUNK_STEPS", "get").mockReturnValue(40);
   vi.spyOn(player, "wantsMore").mockReturnValue(false);

@@ -1,31 +1,27 @@
 // A user who acts, branches, renames and undoes at random, and then reopens the run in each form.
 import * as fc from "fast-check";
-import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, test } from "vitest";
 
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { FREE_PLAY, freePlayScript } from "../../src/engine/model/setups/free-play";
 import { linkToFile, readTextFile } from "../../src/engine/model/storage/run-file";
 import { unwrapSavedPage, withRoute } from "../../src/engine/model/storage/saved-page";
 import { linkQuery } from "../../src/engine/model/storage/share-link-query";
+import { stubFrames } from "../support/animation-frames";
 import { defined } from "../support/defined";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
 const PAGE = '<!doctype html><meta name="zablab-route" content=""><title>Zablab</title></html>';
 const TITLE = "脑裂 <b> & #1";
 const MOVES = ["act", "act", "act", "rewind", "rename", "undo", "redo", "switch"] as const;
 
 let lab: Lab;
-beforeAll(loadCore);
 beforeEach(async () => {
-  vi.stubGlobal("requestAnimationFrame", () => 0);
-  vi.stubGlobal("cancelAnimationFrame", () => undefined);
+  stubFrames();
   lab = new Lab(realPort());
   await lab.opener.openAtRest(freePlayScript(FREE_PLAY));
 });
-afterEach(() => {
-  lab.dispose();
-  vi.unstubAllGlobals();
-});
+afterEach(() => lab.dispose());
 
 const linkOf = async (title: string | null = null): Promise<string> =>
   defined(await lab.queries.exportAs("zlab", title)).text;

@@ -1,9 +1,9 @@
 // Step forward moves the cursor through its step, and never makes another command wait.
-import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
 
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { STEP_MS } from "../../src/engine/model/playback/step-plans";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
 let lab: Lab;
 /** The positions of the next steps. */
@@ -18,8 +18,6 @@ function pass(ms: number): void {
     for (const draw of due) draw(now);
   }
 }
-
-beforeAll(loadCore);
 
 beforeEach(async () => {
   frames = new Map();
@@ -36,8 +34,6 @@ beforeEach(async () => {
   while (stops.length < 5 && (await lab.player.stepForward())) stops.push(lab.position);
   lab.player.seekPosition(stops[0] ?? 0);
 });
-
-afterEach(() => void vi.unstubAllGlobals());
 
 test("a step takes its time, counts as playback, and then asks for no more frames", async () => {
   const start = lab.displayNow;

@@ -5,11 +5,11 @@ import {
   GAP_MAX_MS,
   GAP_MIN_MS,
   gapMs,
-  lastNotAfter,
   LEAD_MIN_MS,
   SILENCE_US,
   TimeMap,
 } from "../../src/engine/model/record/time-map";
+import { lastNotAfter } from "../../src/engine/model/record/track";
 
 /** Random gaps between steps, and whether each step is a stop. */
 const steps = fc.array(

@@ -1,5 +1,5 @@
 // Repeating a run with other settings, and rebuilding a failed run in a second simulator.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { BUG_DEFINITIONS } from "../../src/engine/bug-definitions";
 import { ALL_BUGS, type Bug } from "../../src/engine/model/setups/bugs";
@@ -13,9 +13,7 @@ import { RepeatedRun } from "../../src/engine/model/reruns/repeated-run";
 import { actionsOf, DEFAULT, scriptOf } from "../../src/engine/model/setups/presets";
 import { defined } from "../support/defined";
 import { sweepOf, thinned } from "../support/part";
-import { loadCore, realPort } from "../support/real";
-
-beforeAll(loadCore);
+import { realPort } from "../support/real";
 
 const twinOf = async (lab: Lab, variant?: Variant): Promise<RepeatedRun> => {
   const settings = settingsIn(defined(await lab.queries.exportAs("schedule")).text);

@@ -22,10 +22,7 @@ beforeEach(() => {
   first = openTab();
   clearProgress();
 });
-afterEach(() => {
-  vi.useRealTimers();
-  vi.unstubAllGlobals();
-});
+afterEach(() => vi.useRealTimers());
 
 const listed = (): string[] => recentDrafts().map(({ script }) => script);
 

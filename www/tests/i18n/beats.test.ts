@@ -1,26 +1,19 @@
 // Playback by beats, the situation, and the answers to "why?", on the real simulator.
-import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
 import { captionFor, captionOf, readingTime } from "../../src/i18n/caption";
 import { LANGUAGES } from "../../src/i18n/language";
 import { setLanguage } from "../../src/i18n/t.svelte";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
+import { drawFrames, stubFrames } from "../support/animation-frames";
 import { defined } from "../support/defined";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
 const FRAME_MS = 1000 / 30;
-let frames: ((now: number) => void)[] = [];
 
-beforeAll(loadCore);
-beforeEach(() => {
-  vi.stubGlobal("requestAnimationFrame", (frame: (now: number) => void) => frames.push(frame));
-  vi.stubGlobal("cancelAnimationFrame", () => (frames = []));
-});
-afterEach(async () => {
-  vi.unstubAllGlobals();
-  await setLanguage("en");
-});
+beforeEach(stubFrames);
+afterEach(() => setLanguage("en"));
 
 /** Opens an ensemble with a client at S1 and performs actions. A number advances by that many ms. */
 async function prepare(servers: number, steps: (string | number)[]): Promise<Lab> {
@@ -46,7 +39,7 @@ async function play(lab: Lab) {
   const captions: { text: string; ms: number }[] = [];
   lab.player.play();
   for (let ms = 0; lab.playing && ms < 120_000; ms += FRAME_MS) {
-    for (const frame of frames.splice(0)) frame(ms);
+    drawFrames(ms);
     await new Promise((resolve) => setImmediate(resolve));
     // A decision is added to the sentence about its causes.
     const [text, last] = [caption(lab), captions.at(-1)];

@@ -1,14 +1,12 @@
 // The pace of playback at 1×: the animation plus the pauses for reading.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { readingTime } from "../../src/i18n/caption";
 import { LANGUAGES } from "../../src/i18n/language";
 import { setLanguage } from "../../src/i18n/t.svelte";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { actionsOf, DEFAULT, scriptOf } from "../../src/engine/model/setups/presets";
-import { loadCore, realPort } from "../support/real";
-
-beforeAll(loadCore);
+import { realPort } from "../support/real";
 
 test.each(LANGUAGES)(
   "the first visit has a serving leader after about 20 s in %s",

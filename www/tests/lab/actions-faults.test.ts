@@ -1,5 +1,5 @@
 // Every form of the fault dialog, filled in and run against the real simulator.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { FORMS } from "../../src/engine/action-definitions";
 import type { Lab } from "../../src/engine/model/lab.svelte";
@@ -20,10 +20,8 @@ import {
 import { withDuration } from "../../src/lab/actions/script-lines";
 import { actionLabel } from "../../src/lab/timeline/action-label";
 import { defined } from "../support/defined";
-import { detailsOf, loadCore } from "../support/real";
+import { detailsOf } from "../support/real";
 import { labAfter, pictureOf, PROPOSING, stepUntil } from "../support/scripted";
-
-beforeAll(loadCore);
 
 /** A fault, the fields to change, the last step that it takes, and a predicate that follows. */
 type Case = [

@@ -1,5 +1,5 @@
 // The actions on a selection, run against the real simulator.
-import { beforeAll, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 
 import { activeFaults, faultsOfSelection } from "../../src/lab/actions/active-faults";
 import { type ActionId, actionsFor, findAction } from "../../src/lab/actions/available-actions";
@@ -15,10 +15,7 @@ import type { Lab } from "../../src/engine/model/lab.svelte";
 import type { Selection } from "../../src/engine/model/picture/picture";
 import { defined } from "../support/defined";
 import { item, frame } from "../support/frames";
-import { loadCore } from "../support/real";
 import { ACKING, labAfter, pictureOf, PROPOSING, SERVING, stepUntil } from "../support/scripted";
-
-beforeAll(loadCore);
 
 const server = (sid: number) => ({ kind: "server", sid }) as const;
 const controllerOf = (lab: Lab) =>

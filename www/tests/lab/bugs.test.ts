@@ -1,6 +1,6 @@
 // The page's known bugs match the simulator's, and playback stops where one violates an invariant.
 import { readdir, readFile } from "node:fs/promises";
-import { afterEach, beforeAll, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 
 import { bugSetup } from "../../src/engine/model/setups/bug-setups";
 import { ALL_BUGS } from "../../src/engine/model/setups/bugs";
@@ -8,10 +8,8 @@ import { openBug, scriptOfBug } from "../../src/lab/bugs/scripts";
 import { bugSentence } from "../../src/i18n/bugs";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
-import { loadCore, realPort } from "../support/real";
-
-beforeAll(loadCore);
-afterEach(() => vi.unstubAllGlobals());
+import { drawFrames, stubFrames } from "../support/animation-frames";
+import { realPort } from "../support/real";
 
 const ROOT = new URL("../../../", import.meta.url);
 const read = (path: string): Promise<string> => readFile(new URL(path, ROOT), "utf8");
@@ -53,11 +51,7 @@ test("an address without a script reports the reason", async () => {
 });
 
 test("playback stops once for each harm, and can continue", async () => {
-  const frames: ((now: number) => void)[] = [];
-  vi.stubGlobal("requestAnimationFrame", (frame: (now: number) => void) => frames.push(frame));
-  vi.stubGlobal("cancelAnimationFrame", () => {
-    frames.length = 0;
-  });
+  stubFrames();
   const lab = new Lab(realPort());
   await openBug(lab, "#/bug/M02");
   lab.player.setSpeed(4);
@@ -67,7 +61,7 @@ test("playback stops once for each harm, and can continue", async () => {
     lab.player.play();
     while (lab.playing) {
       now += 100;
-      for (const frame of frames.splice(0)) frame(now);
+      drawFrames(now);
       await new Promise(setImmediate);
     }
     expect(lab.frameAt(lab.cursor.position)?.broken).toMatchObject([{ invariant }]);

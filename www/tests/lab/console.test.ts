@@ -1,30 +1,24 @@
 // The console's input handling, queue and playback, against the real simulator.
-import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 
 import { extendLine } from "../../src/lab/console/tab-completion";
 import { ConsoleState } from "../../src/lab/console/console-state.svelte";
 import { displayText, transcriptAt } from "../../src/lab/console/transcript";
 import type { Lab } from "../../src/engine/model/lab.svelte";
-import { loadCore } from "../support/real";
+import { drawFrames, pendingFrames, stubFrames } from "../support/animation-frames";
 import { labAfter, pictureOf, SERVING } from "../support/scripted";
 
-let frames: ((now: number) => void)[] = [];
 let now = 0;
 
-beforeAll(loadCore);
-beforeEach(() => {
-  vi.stubGlobal("requestAnimationFrame", (frame: (now: number) => void) => frames.push(frame));
-  vi.stubGlobal("cancelAnimationFrame", () => (frames = []));
-});
-afterEach(() => vi.unstubAllGlobals());
+beforeEach(stubFrames);
 
 /** Draws animation frames until a condition holds. Returns the playback time that they took. */
 async function drawUntil(holds: () => boolean): Promise<number> {
   const start = now;
   for (let turns = 0; !holds(); turns += 1) {
     if (turns > 10_000) throw new Error("the condition never held");
-    if (frames.length > 0) now += 50;
-    for (const frame of frames.splice(0)) frame(now);
+    if (pendingFrames.length > 0) now += 50;
+    drawFrames(now);
     await new Promise((resolve) => setTimeout(resolve));
   }
   return now - start;

@@ -1,5 +1,5 @@
 // The front door's run and its captions.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { CaptionPace, shownFlights } from "../../src/lab/toy/caption-pace";
 import { readingMs } from "../../src/i18n/reading-time";
@@ -9,10 +9,8 @@ import { cutOffBy, DOOR_SCRIPT } from "../../src/lab/toy/run";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { buildScene } from "../../src/stage/ensemble/scene";
 import { defined } from "../support/defined";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 import { pictureOf } from "../support/scripted";
-
-beforeAll(loadCore);
 
 /** Returns the distinct captions of the opening write. truth.test.ts checks the other captions. */
 async function openingCaptions(): Promise<string[]> {

@@ -1,16 +1,12 @@
 // Free play on a virtual clock: how it opens, how long its captions stay, and where it rests.
-import { afterEach, beforeAll, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 
 import { freePlayScript, freePlaySizeOf } from "../../src/engine/model/setups/free-play";
 import { SERVERS_MAX } from "../../src/engine/model/setups/presets";
 import { PAXOS_DEFAULT, paxosScript } from "../../src/engine/model/setups/paxos-presets";
 import { suggestionFor } from "../../src/lab/actions/suggestion";
 import { defined } from "../support/defined";
-import { loadCore } from "../support/real";
 import { captionsOf, durationOf, type Shown, virtualLab } from "../support/virtual-lab";
-
-beforeAll(loadCore);
-afterEach(() => vi.unstubAllGlobals());
 
 const freePlay = (servers: number) => virtualLab(freePlayScript({ servers, clients: 1 }));
 

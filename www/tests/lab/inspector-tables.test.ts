@@ -7,12 +7,12 @@ import { uncommittedInTree } from "../../src/engine/model/picture/uncommitted-wr
 import { listEntries } from "../../src/lab/inspector/details/logs";
 import { truncatedAt } from "../../src/lab/inspector/details/truncated";
 import { tallyRows } from "../../src/lab/inspector/details/votes";
-import { BranchRecord } from "../../src/engine/model/record/branch-record";
 import election from "../fixtures/election.txt?raw";
 import { defined } from "../support/defined";
 import { frame, server, truncation } from "../support/frames";
 import { playedFile } from "../support/played";
 import { playedFrames } from "../support/real";
+import { recordOf } from "../support/step-pictures";
 
 const ELECTION = await playedFrames(election);
 
@@ -28,8 +28,7 @@ const [a, b, c] = [
   { epoch: 2, counter: 1 },
 ] as const;
 
-const record = new BranchRecord();
-record.append(ELECTION);
+const record = recordOf(ELECTION);
 const serversAt = (position: number): ServerFrame[] =>
   record.sids.flatMap((sid) => record.server(sid, position) ?? []);
 

@@ -1,6 +1,6 @@
 // The data behind the inspector's sections, in runs of the real simulator.
 import { readFile } from "node:fs/promises";
-import { assert, beforeAll, expect, test } from "vitest";
+import { assert, expect, test } from "vitest";
 
 import { INVARIANTS } from "../../src/engine/types";
 import { invariantGroups } from "../../src/lab/inspector/checks/invariants";
@@ -15,20 +15,13 @@ import { firedWatchesAt, watchRows } from "../../src/lab/inspector/details/watch
 import { sections } from "../../src/lab/inspector/sections.svelte";
 import { openTarget } from "../../src/lab/inspector/targets";
 import { Lab } from "../../src/engine/model/lab.svelte";
-import type { Picture } from "../../src/engine/model/picture/picture";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import { frame } from "../support/frames";
-import { loadCore, realPort } from "../support/real";
-
-beforeAll(loadCore);
+import { realPort } from "../support/real";
+import { pictureOf } from "../support/scripted";
 
 const read = (path: string): Promise<string> => readFile(new URL(path, import.meta.url), "utf8");
 const lesson = (name: string): Promise<string> => read(`../../../lessons/${name}.txt`);
-
-function pictureOf({ picture }: Lab): Picture {
-  assert(picture);
-  return picture;
-}
 
 const sessionsOf = (lab: Lab): SessionRow[] => sessionRows(pictureOf(lab));
 

@@ -1,14 +1,11 @@
 // The logs of the evidence panel, on a run of the real simulator.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { drawLogs } from "../../src/lab/band/log-rows";
 import { drawUprightLogs, UPRIGHT_HEIGHT } from "../../src/lab/band/upright-logs";
 import { withWholeLog } from "../../src/stage/ensemble/log-positions";
 import { logsTable } from "../../src/stage/logs/align-by-zxid";
-import { loadCore } from "../support/real";
 import { labAfter, pictureOf } from "../support/scripted";
-
-beforeAll(loadCore);
 
 test("a wide panel shows the last 12 entries, and more if a text names an entry", async () => {
   const writes = ["c1: create /n sequential times 15", "run for 1s"];

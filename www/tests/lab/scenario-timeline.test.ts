@@ -1,6 +1,6 @@
 // The timeline of a scripted run that has an outline.
 import * as fc from "fast-check";
-import { afterEach, beforeAll, describe, expect, test, vi } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
@@ -10,11 +10,8 @@ import { scenarioActions } from "../../src/lab/timeline/scenario-actions";
 import { placeLabels, spreadApart } from "../../src/lab/timeline/scenario-layout";
 import { trackLength, trackScale } from "../../src/lab/timeline/track-scale";
 import { defined } from "../support/defined";
-import { detailsOf, loadCore, realPort } from "../support/real";
+import { detailsOf, realPort } from "../support/real";
 import { pictureOf, SERVING } from "../support/scripted";
-
-beforeAll(loadCore);
-afterEach(() => vi.unstubAllGlobals());
 
 const FAILOVER = [
   ...SERVING,

@@ -1,6 +1,6 @@
 // The timeline's labels and their layout.
 import * as fc from "fast-check";
-import { beforeAll, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 
 import type { Span } from "../../src/engine/model/record/phases-and-outages";
 import { actionLabel } from "../../src/lab/timeline/action-label";
@@ -23,10 +23,8 @@ import {
 import { trackLength } from "../../src/lab/timeline/track-scale";
 import { defined } from "../support/defined";
 import { flight } from "../support/frames";
-import { detailsOf, loadCore } from "../support/real";
+import { detailsOf } from "../support/real";
 import { labAfter, pictureOf, SERVING } from "../support/scripted";
-
-beforeAll(loadCore);
 
 test.each([
   ["hold 13o.8", "hold PROPOSAL 1:2 S3→S1"],

@@ -1,6 +1,6 @@
 // The reference pages: every script is listed and described, and every link opens the right step.
 import { readdir, readFile } from "node:fs/promises";
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import protocol from "../../../messages/en/protocol.json";
 import { isLesson, LESSONS } from "../../src/course/lesson/catalogue";
@@ -21,13 +21,9 @@ import { loadAllLessons, correctionsOf } from "../../src/manual/misconception-st
 import { TEXTS, loadArticles } from "../../src/manual/texts";
 import { currentId } from "../../src/ui/old-ids";
 import { thinned } from "../support/part";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
-let lab: Lab;
-beforeAll(async () => {
-  await loadCore();
-  lab = new Lab(realPort());
-});
+const lab = new Lab(realPort());
 
 const ROOT = new URL("../../../", import.meta.url);
 const IDS = SCENARIOS.map(({ id }) => id);

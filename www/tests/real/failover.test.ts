@@ -1,12 +1,10 @@
 // The recording that Real servers plays when there are no servers.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { openFailover } from "../../src/real/live/recording/open-failover";
 import { createRecordedLab } from "../../src/real/live/recording/recorded-lab";
 import { defined } from "../support/defined";
-import { loadCore, realPort } from "../support/real";
-
-beforeAll(loadCore);
+import { realPort } from "../support/real";
 
 test("it opens at the leader's crash, and replays to its end", async () => {
   const lab = createRecordedLab(realPort());

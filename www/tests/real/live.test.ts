@@ -1,5 +1,5 @@
 // The live page's parts that need no server: the API client, the token, and the picture of a status.
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 
 import { actionsFor } from "../../src/lab/actions/available-actions";
 import { drawLogs } from "../../src/lab/band/log-rows";
@@ -14,8 +14,6 @@ import { hostName } from "../../src/stage/ensemble/accessible-names";
 import { votersLine } from "../../src/stage/ensemble/counts";
 import { logsTable } from "../../src/stage/logs/align-by-zxid";
 import { describeBlankRows, describeEnd } from "../../src/stage/logs/labels";
-
-afterEach(() => void vi.unstubAllGlobals());
 
 const server = (id: number, process: ServerStatus["process"]): ServerStatus => ({
   id,

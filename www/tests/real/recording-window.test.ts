@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { crc32 } from "node:zlib";
 
-import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 
 import { setLanguage } from "../../src/i18n/t.svelte";
 import { actionLabel } from "../../src/lab/timeline/action-label";
@@ -10,7 +10,7 @@ import { createRecordedLab, type RecordedLab } from "../../src/real/live/recordi
 import { windowAround, WINDOW_STEPS } from "../../src/real/live/recording/long-recording-window";
 import { markerText } from "../../src/real/live/recording/wording";
 import { LONG } from "../support/part";
-import { detailsOf, loadCore, realPort } from "../support/real";
+import { detailsOf, realPort } from "../support/real";
 
 const TIMEOUT_MS = 300_000;
 const SLOW = { ...LONG, timeout: TIMEOUT_MS };
@@ -52,8 +52,6 @@ async function open(file: Blob, destination?: Parameters<RecordedLab["backend"][
   expect(await lab.backend.openFile(file, undefined, destination)).toBe(true);
   return lab;
 }
-
-beforeAll(loadCore);
 
 test("a race opens at its two requests, with the session names of the report", async () => {
   const file = await readFile(new URL("../../../sim/tests/recordings/race.zrec", import.meta.url));

@@ -1,13 +1,15 @@
 // The model of a recording of real servers, on the real simulator.
 import { readFile } from "node:fs/promises";
 
-import { afterEach, beforeAll, describe, expect, test, vi } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 
 import { captionOf } from "../../src/i18n/caption";
 import { lastElection, lastWrite } from "../../src/real/live/recording/last-write-and-election";
 import { createRecordedLab, type RecordedLab } from "../../src/real/live/recording/recorded-lab";
 import { ageText, stopText } from "../../src/real/live/recording/wording";
-import { loadCore, realPort } from "../support/real";
+import { drawFrames, stubFrames } from "../support/animation-frames";
+import { realPort } from "../support/real";
+import { openTab } from "../support/tabs";
 
 const fixture = async (name: string): Promise<Uint8Array<ArrayBuffer>> =>
   new Uint8Array(
@@ -19,9 +21,6 @@ const bytes = await fixture("tiny");
 const half = Math.floor(bytes.length / 2);
 /** Writes, and a killed leader. */
 const failover = await fixture("failover");
-
-beforeAll(loadCore);
-afterEach(() => vi.unstubAllGlobals());
 
 /** Follows the fixture up to `end`, in chunks of `size` bytes, and waits for the last redraw. */
 async function follow(lab: RecordedLab, end = bytes.length, size = 1024, id = "a"): Promise<void> {
@@ -42,13 +41,6 @@ async function following(end?: number, size?: number): Promise<RecordedLab> {
 async function fromFile(content: BlobPart): Promise<{ lab: RecordedLab; opened: boolean }> {
   const lab = createRecordedLab(realPort());
   return { lab, opened: await lab.backend.openFile(new Blob([content])) };
-}
-
-function stubStorage(): () => string {
-  const storage = new Map<string, string>();
-  const sessionStorage = { getItem: storage.get.bind(storage), setItem: storage.set.bind(storage) };
-  vi.stubGlobal("window", { sessionStorage });
-  return () => [...storage.values()].join();
 }
 
 const recordedSteps = (lab: RecordedLab): number => lab.lanes[0]?.length ?? 0;
@@ -154,31 +146,28 @@ describe("a live recording", () => {
   });
 
   test("plays its last election in beats, with their causes", async () => {
-    const frames: FrameRequestCallback[] = [];
-    vi.stubGlobal("requestAnimationFrame", (frame: FrameRequestCallback) => frames.push(frame));
-    vi.stubGlobal("cancelAnimationFrame", () => frames.splice(0));
+    stubFrames();
     const { lab } = await fromFile(failover);
     lab.player.configure({ byBeat: true });
     lab.player.playFrom(lastElection(lab.phases) ?? 0);
 
     const captions = new Set<string>();
     for (let now = 0; lab.playing && now < 40_000; now += 100) {
-      for (const frame of frames.splice(0)) frame(now);
+      drawFrames(now);
       if (lab.picture?.beat) captions.add(caption(lab));
       await new Promise(setImmediate);
     }
-    vi.unstubAllGlobals();
     expect([...captions].join("\n")).toMatch(/sends its vote\.$[^]*wins the election/m);
   });
 
   test("returns to its branch after a reload, without storing recorded data", async () => {
-    const stored = stubStorage();
+    const { sessionStorage } = openTab();
     const lab = await following();
     lab.player.stepBack();
     await lab.edits.act("pause 1");
     await lab.player.advanceBy(500);
     lab.backend.storeView();
-    expect(stored()).not.toMatch(/"(data|recording|kind)"/);
+    expect(Object.values(sessionStorage).join()).not.toMatch(/"(data|recording|kind)"/);
 
     const reloaded = await following();
     await vi.waitUntil(() => reloaded.backend.mode === "simulated" && reloaded.canUndo);
@@ -194,14 +183,14 @@ describe("a live recording", () => {
   });
 
   test("stores no branch with a client's command, and returns to its fork", async () => {
-    const stored = stubStorage();
+    const { sessionStorage } = openTab();
     const lab = await following();
     lab.player.stepBack();
     const { position } = lab.cursor;
     await lab.edits.act("pause 1");
     expect(await lab.edits.act('c1: create /a "secret"')).toBe(true);
     lab.backend.storeView();
-    expect(stored()).not.toContain("secret");
+    expect(Object.values(sessionStorage).join()).not.toContain("secret");
 
     const reloaded = await following();
     await vi.waitFor(() => expect(reloaded.cursor).toMatchObject({ branch: 0, position }));

@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 
 import type { ZnodeFrame } from "../../src/engine/types";
 import { activityOf } from "../../src/stage/znodes/client-activity";
@@ -20,15 +20,12 @@ import { NO_SUBJECT } from "../../src/stage/subject";
 import type { Tree } from "../../src/engine/model/record/data-history";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
-import { loadCore, realPort } from "../support/real";
+import { overlaps } from "../../src/stage/ensemble/geometry";
+import { realPort } from "../support/real";
 
 const DESKTOP = { width: 1060, height: 560 };
 const PHONE = { width: 344, height: 440 };
 const ROOMS = [PHONE, { width: 600, height: 300 }, { width: 900, height: 400 }, DESKTOP];
-
-beforeAll(async () => {
-  await loadCore();
-});
 
 /** Plays script lines on a running ensemble of three, and stops at their end. */
 async function play(...lines: string[]): Promise<Lab> {
@@ -62,14 +59,13 @@ function expectNoOverlap(scene: Scene, room: { width: number }): void {
     ...scene.owners.map(({ status }) => status),
   ];
   expect(scene.width).toBeLessThanOrEqual(room.width);
-  const overlaps = boxes.flatMap((a, index) =>
+  const overlapping = boxes.flatMap((a, index) =>
     boxes
       .slice(index + 1)
-      .filter((b) => a.x < b.x + b.width && b.x < a.x + a.width)
-      .filter((b) => a.y < b.y + b.height && b.y < a.y + a.height)
+      .filter((b) => overlaps(a, b))
       .map((b) => [a, b]),
   );
-  expect(overlaps).toEqual([]);
+  expect(overlapping).toEqual([]);
   expect(boxes.filter(({ x, width }) => x < 0 || x + width > scene.width + 1)).toEqual([]);
 }
 

@@ -29,10 +29,8 @@ import type { Lab } from "../../src/engine/model/lab.svelte";
 import { defined } from "../support/defined";
 import { recordOf } from "../support/step-pictures";
 import { thinned } from "../support/part";
-import { loadCore, playedFrames } from "../support/real";
+import { playedFrames } from "../support/real";
 import { labAfter, SERVING } from "../support/scripted";
-
-beforeAll(loadCore);
 
 /** The room for the lanes in layout units, at each window size and in the comparison. */
 const ROOMS = [

@@ -8,12 +8,11 @@ import { densityOf } from "../../src/engine/model/diagram/diagram-density";
 import { eventsOf } from "../../src/engine/model/diagram/diagram-events";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { actionsOf, DEFAULT, scriptOf } from "../../src/engine/model/setups/presets";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
 /** The default run, up to its first commit. */
 let lab: Lab;
 beforeAll(async () => {
-  await loadCore();
   lab = new Lab(realPort());
   await lab.opener.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
   while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.player.stepForward();

@@ -1,10 +1,9 @@
 // The discarded entries that fall, the watches that fire, and the messages that travel between logs.
 import { readFile } from "node:fs/promises";
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { discardedBetween } from "../../src/engine/model/picture/discarded-entries";
 import type { Picture } from "../../src/engine/model/picture/picture";
-import { WorkerClient } from "../../src/engine/worker-client";
 import { formatZxid } from "../../src/i18n/format";
 import { buildScene } from "../../src/stage/ensemble/scene";
 import { sceneTileFinder } from "../../src/stage/ensemble/tile-finder";
@@ -13,25 +12,17 @@ import { drawMotion } from "../../src/stage/logs/entry-animation";
 import { layoutLogs } from "../../src/stage/logs/layout";
 import { defined } from "../support/defined";
 import { stepPictureAt, playFrames, recordOf } from "../support/step-pictures";
-import { loadCore, realPort } from "../support/real";
 import { STAGES, textsOf } from "../support/stage-defects";
 
 const STAGE = { ...STAGES["1280x720"], arrangement: "line-up", path: null } as const;
 const SERVING =
   "zablab script 2\ngiven servers 3\nstart all\nrun for 1s\nc1: connect 3\nrun for 1s";
 
-let client: WorkerClient;
-beforeAll(async () => {
-  await loadCore();
-  const ignore = (): void => undefined;
-  client = new WorkerClient(realPort(), { loading: ignore, ready: ignore, failed: expect.fail });
-});
-
 const scenario = (name: string): Promise<string> =>
   readFile(new URL(`../../../lessons/scenarios/${name}.txt`, import.meta.url), "utf8");
 
 async function picturesOf(script: string): Promise<Picture[]> {
-  const frames = await playFrames(client, script);
+  const frames = await playFrames(script);
   const record = recordOf(frames);
   return frames.map(({ position }) => stepPictureAt(record, position).picture);
 }

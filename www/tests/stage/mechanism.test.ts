@@ -1,5 +1,5 @@
 // What the stage shows of time and knowledge, on runs of the real simulator.
-import { beforeAll, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 
 import { writeLines } from "../../src/lab/actions/quick-write";
 import {
@@ -14,15 +14,13 @@ import { writtenValue } from "../../src/stage/pieces/plain-message";
 import { buildScene } from "../../src/stage/ensemble/scene";
 import { ownPicture } from "../../src/stage/ensemble/see-as-host";
 import { stepPictureAt, recordOf } from "../support/step-pictures";
-import { loadCore, playedFrames } from "../support/real";
+import { playedFrames } from "../support/real";
 import { labAfter, pictureOf } from "../support/scripted";
 import { STAGES, textsOf } from "../support/stage-defects";
 import { Dice } from "../support/wander";
 
 const STAGE = STAGES["1280x720"];
 const STARTED = ["start all", "run for 1s", "c1: connect 3", "run for 1s"];
-
-beforeAll(loadCore);
 
 describe("knowledge", () => {
   /** S1 logs a write and is then cut off. The write commits only if S2 receives it. */

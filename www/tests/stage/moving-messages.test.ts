@@ -1,10 +1,9 @@
 // A message travels from rim to rim, keeps its form, and covers no host while it is stationary.
 import { readFile } from "node:fs/promises";
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import type { FlightNow, Picture } from "../../src/engine/model/picture/picture";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
-import { WorkerClient } from "../../src/engine/worker-client";
 import {
   distance,
   distanceToBox,
@@ -26,7 +25,6 @@ import { buildScene } from "../../src/stage/ensemble/scene";
 import type { Scene } from "../../src/stage/ensemble/scene-items";
 import { defined } from "../support/defined";
 import { stepPictureAt, playFrames, recordOf } from "../support/step-pictures";
-import { loadCore, realPort } from "../support/real";
 import {
   coveredServers,
   LAB_STAGES,
@@ -38,13 +36,6 @@ import {
 type Step = { picture: Picture; scene: Scene };
 
 const MOVING = { isMoving: true };
-
-let client: WorkerClient;
-beforeAll(async () => {
-  await loadCore();
-  const ignore = (): void => undefined;
-  client = new WorkerClient(realPort(), { loading: ignore, ready: ignore, failed: expect.fail });
-});
 
 async function stepsOf(
   name: string,
@@ -60,7 +51,7 @@ async function stepsOfScript(
   arrangement: Arrangement,
   stage: keyof typeof STAGES,
 ): Promise<Step[]> {
-  const frames = await playFrames(client, script);
+  const frames = await playFrames(script);
   const record = recordOf(frames);
   return frames.map(({ position }) => {
     const { picture, path } = stepPictureAt(record, position);

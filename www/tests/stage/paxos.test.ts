@@ -10,7 +10,7 @@ import {
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import type { ProposalNumber } from "../../src/engine/types";
 import { familyOf, proposalOf } from "../../src/stage/pieces/paxos-messages";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
 describe("Paxos messages", () => {
   it("belong to the family of their phase", () => {
@@ -31,7 +31,6 @@ describe("Paxos messages", () => {
 
 describe("a proposal number", () => {
   async function read(text: string): Promise<ProposalNumber | null> {
-    await loadCore();
     const lab = new Lab(realPort());
     const number = await lab.queries.proposalNumber(text);
     lab.dispose();

@@ -1,5 +1,5 @@
 // The reasons that the stage draws beside the hosts, on runs of the real simulator.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { disclose } from "../../src/course/lesson/introduced-parts";
 import type { Picture } from "../../src/engine/model/picture/picture";
@@ -13,14 +13,11 @@ import { buildScene } from "../../src/stage/ensemble/scene";
 import { overlaps } from "../../src/stage/ensemble/geometry";
 import { lightAround } from "../../src/stage/ensemble/see-as-host";
 import { defined } from "../support/defined";
-import { loadCore } from "../support/real";
 import { labAfter, pictureOf } from "../support/scripted";
 import { STAGES, textsOf } from "../support/stage-defects";
 
 const STAGE = STAGES["1280x720"];
 const STARTED = ["start all", "run for 1s", "c1: connect 3", "run for 1s"];
-
-beforeAll(loadCore);
 
 const after = async (...lines: string[]) => pictureOf(await labAfter(...STARTED, ...lines));
 const textOf = (marks: Mark[] = []): string =>
@@ -29,9 +26,7 @@ const textOf = (marks: Mark[] = []): string =>
     .join(" ");
 
 function sceneOf(picture: Picture, viewpoint?: string) {
-  const scene = buildScene(picture, { ...STAGE, path: null, viewpoint });
-  if (!scene) throw new Error("no layout");
-  return scene;
+  return defined(buildScene(picture, { ...STAGE, path: null, viewpoint }));
 }
 
 /** `key` is a host and a topic. */

@@ -1,6 +1,6 @@
 // The renderer of marks updates elements in place. A small stand-in for the DOM records the result.
 import * as fc from "fast-check";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
 
 import type { Mark } from "../../src/stage/pieces/marks";
 import { render } from "../../src/stage/pieces/render-svg";
@@ -42,11 +42,8 @@ class FakeElement {
   }
 }
 
-beforeAll(() => {
+beforeEach(() => {
   vi.stubGlobal("document", { createElementNS: (_: string, tag: string) => new FakeElement(tag) });
-});
-afterAll(() => {
-  vi.unstubAllGlobals();
 });
 
 /** Renders the drawings in turn. Returns the parent, and its children after each drawing. */

@@ -3,29 +3,20 @@ import { readFile } from "node:fs/promises";
 import { beforeAll, expect, test } from "vitest";
 
 import type { LogEntry } from "../../src/engine/types";
-import { WorkerClient } from "../../src/engine/worker-client";
 import { buildScene } from "../../src/stage/ensemble/scene";
 import { partsOf, reactionsBetween, slidesBetween } from "../../src/stage/ensemble/scene-changes";
 import type { Scene } from "../../src/stage/ensemble/scene-items";
 import { isGroup, isText } from "../../src/stage/pieces/marks";
 import { defined } from "../support/defined";
 import { stepPictureAt, playFrames, recordOf } from "../support/step-pictures";
-import { loadCore, realPort } from "../support/real";
 import { STAGES } from "../support/stage-defects";
 
 /** The scenes of a run with a partition, an election, writes and a discarded entry. */
 let steps: [Scene, Scene][];
 
 beforeAll(async () => {
-  await loadCore();
-  const ignore = (): void => undefined;
-  const client = new WorkerClient(realPort(), {
-    loading: ignore,
-    ready: ignore,
-    failed: expect.fail,
-  });
   const file = new URL("../../../lessons/scenarios/availability/split-brain.txt", import.meta.url);
-  const frames = await playFrames(client, await readFile(file, "utf8"));
+  const frames = await playFrames(await readFile(file, "utf8"));
   const record = recordOf(frames);
   const scenes = frames
     .map(({ position }) => {

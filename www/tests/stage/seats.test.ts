@@ -1,7 +1,6 @@
 // A count stands at the server that counts, and a vote at its server is short.
-import { beforeAll, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 
-import { WorkerClient } from "../../src/engine/worker-client";
 import type { Picture } from "../../src/engine/model/picture/picture";
 import { freePlayScript } from "../../src/engine/model/setups/free-play";
 import { setLanguage } from "../../src/i18n/t.svelte";
@@ -14,7 +13,6 @@ import { isGroup, type Mark } from "../../src/stage/pieces/marks";
 import { NO_SUBJECT } from "../../src/stage/subject";
 import { defined } from "../support/defined";
 import { stepPictureAt, playFrames, recordOf } from "../support/step-pictures";
-import { loadCore, realPort } from "../support/real";
 import {
   LAB_STAGES,
   LOW_PHONE_STAGE,
@@ -27,17 +25,10 @@ import {
 const LAPTOP = LAB_STAGES["1366x768"];
 const WRITE = 'c1: set /color "pink"';
 
-let client: WorkerClient;
-beforeAll(async () => {
-  await loadCore();
-  const ignore = (): void => undefined;
-  client = new WorkerClient(realPort(), { loading: ignore, ready: ignore, failed: expect.fail });
-});
-
 /** The pictures of all steps of a script after those of `start`. */
 async function picturesAfter(start: string, ...lines: string[]): Promise<Picture[]> {
-  const first = (await playFrames(client, start)).length;
-  const frames = await playFrames(client, `${start}${lines.join("\n")}\n`);
+  const first = (await playFrames(start)).length;
+  const frames = await playFrames(`${start}${lines.join("\n")}\n`);
   const record = recordOf(frames);
   return frames.slice(first).map(({ position }) => stepPictureAt(record, position).picture);
 }

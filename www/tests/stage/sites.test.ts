@@ -1,5 +1,5 @@
 // Sites and faults with a duration, against the real simulator.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { actionsFor } from "../../src/lab/actions/available-actions";
 import { serverFlags } from "../../src/stage/ensemble/flags";
@@ -7,11 +7,8 @@ import { overlaps } from "../../src/stage/ensemble/geometry";
 import { buildScene } from "../../src/stage/ensemble/scene";
 import { outageLabels } from "../../src/lab/timeline/phase-and-outage-labels";
 import { thinned } from "../support/part";
-import { loadCore } from "../support/real";
 import { labAfter, pictureOf, SERVING } from "../support/scripted";
 import { stageDefects, STAGES, textsOf } from "../support/stage-defects";
-
-beforeAll(loadCore);
 
 /** Returns the `given` lines for sites of these sizes, followed by servers without a site. */
 function givenSites(sizes: number[], others = 0): string[] {

@@ -1,11 +1,8 @@
 // The flags of large snapshots and of a stuck leader, against the real simulator.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { serverFlags } from "../../src/stage/ensemble/flags";
-import { loadCore } from "../support/real";
 import { labAfter, pictureOf } from "../support/scripted";
-
-beforeAll(loadCore);
 
 const SIZES = ["given data-size 300MB", "given link-speed 80Mbit/s", "given established 2,3"];
 

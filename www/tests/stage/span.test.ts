@@ -1,5 +1,5 @@
 // What the space-time diagram shows, and the causes of a message.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { thinOut } from "../../src/stage/diagram/layout";
 import { causesOf, orderOf, type Point, sendingOf } from "../../src/engine/model/diagram/causality";
@@ -7,9 +7,8 @@ import { Lab } from "../../src/engine/model/lab.svelte";
 import type { Life } from "../../src/engine/model/record/branch-record";
 import { type Span, spanOf } from "../../src/engine/model/diagram/diagram-span";
 import { actionsOf, DEFAULT, scriptOf } from "../../src/engine/model/setups/presets";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
-beforeAll(loadCore);
 
 async function elected(): Promise<{ lab: Lab; all: Span }> {
   const lab = new Lab(realPort());

@@ -3,7 +3,6 @@
 import { readFile } from "node:fs/promises";
 import { beforeAll, describe, expect, test } from "vitest";
 
-import { WorkerClient } from "../../src/engine/worker-client";
 import { placeTooltip } from "../../src/stage/tooltips/place";
 import { explain } from "../../src/stage/tooltips/texts";
 import { setLanguage, t } from "../../src/i18n/t.svelte";
@@ -40,7 +39,6 @@ import {
   type StepPicture,
 } from "../support/step-pictures";
 import { sweepOf } from "../support/part";
-import { loadCore, realPort } from "../support/real";
 import { labAfter, SERVING } from "../support/scripted";
 import {
   runDefects,
@@ -53,13 +51,6 @@ import {
 
 const DESKTOP = STAGES["1920x1080"];
 const RING = { ...DESKTOP, arrangement: "ring" } as const;
-
-let client: WorkerClient;
-beforeAll(async () => {
-  await loadCore();
-  const ignore = (): void => undefined;
-  client = new WorkerClient(realPort(), { loading: ignore, ready: ignore, failed: expect.fail });
-});
 
 const script = (...lines: string[]): string => [SCRIPT_HEADER, ...lines, ""].join("\n");
 
@@ -81,7 +72,7 @@ const scenario = (path: string): Promise<string> =>
 
 /** The first step of a run that satisfies a condition, or else its end. */
 async function stepOf(text: string, holds?: (picture: Picture) => unknown): Promise<StepPicture> {
-  const frames = await playFrames(client, text);
+  const frames = await playFrames(text);
   const record = recordOf(frames);
   const found = holds
     ? frames.find(({ position }) => holds(stepPictureAt(record, position).picture))
@@ -91,9 +82,7 @@ async function stepOf(text: string, holds?: (picture: Picture) => unknown): Prom
 }
 
 function sceneOf({ picture, path }: StepPicture, stage: StageSize = DESKTOP): Scene {
-  const scene = buildScene(picture, { ...stage, path });
-  if (!scene) throw new Error("no layout");
-  return scene;
+  return defined(buildScene(picture, { ...stage, path }));
 }
 
 const countsOf = ({ notes }: Scene): unknown[] =>
@@ -140,7 +129,7 @@ describe("layout", () => {
 
   test.each(counts)("nothing overlaps with %i servers", async (count) => {
     const faults = count > 2 ? ["partition 1 from 2.." + count, "pause 2", "run for 1s"] : [];
-    expect(runDefects(await playFrames(client, ensemble(count, ...faults)))).toEqual([]);
+    expect(runDefects(await playFrames(ensemble(count, ...faults)))).toEqual([]);
   });
 
   test.each([
@@ -154,7 +143,7 @@ describe("layout", () => {
       `${proposer}: propose "v1"`,
       "run for 1s",
     );
-    expect(runDefects(await playFrames(client, text))).toEqual([]);
+    expect(runDefects(await playFrames(text))).toEqual([]);
   });
 
   test.each([
@@ -167,7 +156,7 @@ describe("layout", () => {
     async (acceptors, learners, window) => {
       const setup = paxosSetup({ acceptors, learners, preset: "two" });
       const text = [setup.script, ...setup.actions, "run for 1s", ""].join("\n");
-      const frames = await playFrames(client, text);
+      const frames = await playFrames(text);
       const record = recordOf(frames);
       const defects = frames.flatMap(({ position }) => {
         const shown = stepPictureAt(record, position);
@@ -193,7 +182,7 @@ describe("layout", () => {
       "crash 5",
       "run for 1s",
     );
-    expect(runDefects(await playFrames(client, text))).toEqual([]);
+    expect(runDefects(await playFrames(text))).toEqual([]);
     const labels = sceneOf(await stepOf(text)).notes.filter((one) => one.selects?.kind === "way");
     expect(labels).toHaveLength(3);
   });
@@ -213,7 +202,7 @@ describe("layout", () => {
       "scenarios/recipes/fencing-a-paused-master",
       "scenarios/paxos/paxos-competing-proposals",
     ]) {
-      defects.push(...runDefects(await playFrames(client, await scenario(name))));
+      defects.push(...runDefects(await playFrames(await scenario(name))));
     }
     await setLanguage("en");
     expect(defects).toEqual([]);
@@ -226,10 +215,7 @@ describe("layout", () => {
   });
 
   test("hosts stay in place when roles and connections change", async () => {
-    const frames = await playFrames(
-      client,
-      ensemble(3, "crash 3", "run for 5s", "start 3", "run for 2s"),
-    );
+    const frames = await playFrames(ensemble(3, "crash 3", "run for 5s", "start 3", "run for 2s"));
     const record = recordOf(frames);
     const origins = sampledPositions(frames).map((position) =>
       JSON.stringify(sceneOf(stepPictureAt(record, position)).hosts.map(({ origin }) => origin)),
@@ -318,7 +304,7 @@ describe("content", () => {
   });
 
   test("names the packet that an ACK of the synchronization answers", async () => {
-    const frames = await playFrames(client, ensemble(3));
+    const frames = await playFrames(ensemble(3));
     const acks = recordOf(frames).lives.filter(
       ({ flight }) => flight.from === "s1" && flight.kind === "ACK" && flight.family === "sync",
     );
@@ -654,7 +640,7 @@ describe("partitions", () => {
   });
 
   test("the servers have the order of a later partition from the start", async () => {
-    const record = recordOf(await playFrames(client, ensemble(3, "partition 2 from 1,3")));
+    const record = recordOf(await playFrames(ensemble(3, "partition 2 from 1,3")));
     expect([...sceneOf(stepPictureAt(record, 1)).layout.servers.keys()]).toEqual([
       "s1",
       "s3",
@@ -666,7 +652,6 @@ describe("partitions", () => {
     const orderAt = (picture: Picture): string =>
       [...defined(buildScene(picture, { ...DESKTOP, path: null })).layout.servers.keys()].join();
     const frames = await playFrames(
-      client,
       ensemble(3, "isolate 2", "run for 10ms", "heal", "isolate 3", "run for 10ms"),
     );
     const record = recordOf(frames);

@@ -2,22 +2,19 @@
 import { readFile } from "node:fs/promises";
 
 import type { Frames } from "../../src/engine/model/record/fold-frames";
-import { type Picture, pictureAt } from "../../src/engine/model/picture/picture";
-import { BranchRecord } from "../../src/engine/model/record/branch-record";
+import type { Picture } from "../../src/engine/model/picture/picture";
+import type { BranchRecord } from "../../src/engine/model/record/branch-record";
 import { playedFrames } from "./real";
+import { recordOf, stepPictureAt } from "./step-pictures";
 
 /** `pictures` has the picture at the start of each step. */
 export type Played = Frames & { pictures: Picture[]; record: BranchRecord };
 
 export async function played(script: string): Promise<Played> {
   const frames = await playedFrames(script);
-  const record = new BranchRecord();
-  record.append(frames);
+  const record = recordOf(frames);
   record.close();
-  const drawn = { heartbeats: false, reducedMotion: false };
-  const pictures = frames.flatMap(
-    ({ position }) => pictureAt(record, { branch: 0, position, fraction: 0 }, drawn) ?? [],
-  );
+  const pictures = frames.map(({ position }) => stepPictureAt(record, position).picture);
   return { frameAt: (position) => record.frame(position), pictures, record };
 }
 

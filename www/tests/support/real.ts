@@ -8,7 +8,7 @@ import init, { Core } from "../../src/engine/wasm/zablab_wasm.js";
 const MODULE = new URL("../../src/engine/wasm/zablab_wasm_bg.wasm", import.meta.url);
 let loading: Promise<unknown> | undefined;
 
-/** Loads the module. Await it before creating a port. */
+/** Loads the module. `setup.ts` does this for the tests. Others must, before they create a port. */
 export const loadCore = async (): Promise<void> => {
   await (loading ??= readFile(MODULE).then((bytes) => init({ module_or_path: bytes })));
 };
@@ -26,7 +26,7 @@ export function realPort(core = Core.forPage()): Port {
   };
 }
 
-/** Returns a script action or an exact step as data. `loadCore` must have finished. */
+/** Returns a script action or an exact step as data. */
 export function detailsOf(line: string): ActionDetails {
   const core = Core.forPage();
   const { data = "" } = core.handle({ v: 1, id: 1, do: "describe", lines: [line] }) as Done;
@@ -37,12 +37,12 @@ export function detailsOf(line: string): ActionDetails {
 }
 
 /** Plays a script, and returns the frames from its initial state to its last step. */
-export async function playedFrames(played: string): Promise<Frame[]> {
-  await loadCore();
+export async function playedFrames(played: string, stepsMax = Infinity): Promise<Frame[]> {
   const core = Core.forPage();
   const ask = (request: Request): Done => core.handle({ v: 1, id: 1, ...request }) as Done;
   const { view, frames } = ask({ do: "open", played });
-  const rest = ask({ do: "frames", branch: 0, from: 0, to: view.length }).frames;
+  const to = Math.min(view.length, stepsMax);
+  const rest = ask({ do: "frames", branch: 0, from: 0, to }).frames;
   core.free();
   return [...frames.slice(0, 1), ...rest];
 }

@@ -1,8 +1,8 @@
 // Plays scripts in the simulator and returns pictures of their steps.
-import type { WorkerClient } from "../../src/engine/worker-client";
 import type { Frame } from "../../src/engine/types";
 import { pictureAt, type Picture } from "../../src/engine/model/picture/picture";
 import { BranchRecord } from "../../src/engine/model/record/branch-record";
+import { playedFrames } from "./real";
 
 /** Longer scenarios only repeat one request. */
 const STEPS_MAX = 1500;
@@ -10,16 +10,7 @@ const STILL = { heartbeats: false, reducedMotion: false };
 
 export type StepPicture = { picture: Picture; path: string | null };
 
-export async function playFrames(client: WorkerClient, script: string): Promise<Frame[]> {
-  const { view, frames } = await client.ask({ do: "open", played: script });
-  const all = frames.slice(0, 1);
-  const end = Math.min(view.length, STEPS_MAX);
-  while (all.length <= end) {
-    const request = { do: "frames", branch: 0, from: all.length - 1, to: end } as const;
-    all.push(...(await client.ask(request)).frames);
-  }
-  return all;
-}
+export const playFrames = (script: string): Promise<Frame[]> => playedFrames(script, STEPS_MAX);
 
 export function recordOf(frames: readonly Frame[]): BranchRecord {
   const record = new BranchRecord();

@@ -1,10 +1,11 @@
 // Free play on a virtual clock.
-import { expect, vi } from "vitest";
+import { expect } from "vitest";
 
 import { Lab } from "../../src/engine/model/lab.svelte";
 import type { Picture } from "../../src/engine/model/picture/picture";
 import { fullCaptionOf } from "../../src/i18n/ending";
 import { WORKBENCH_PLAYBACK } from "../../src/lab/workbench/playback-options";
+import { drawFrames, stubFrames } from "./animation-frames";
 import { defined } from "./defined";
 import { realPort } from "./real";
 
@@ -12,17 +13,15 @@ export const FRAME_MS = 50;
 
 export type Shown = { text: string; ms: number };
 
-/** Opens a script at rest. The test must call `vi.unstubAllGlobals` afterwards. */
+/** Opens a script at rest. */
 export async function virtualLab(script: string, hasTranscript = false) {
-  const frames: FrameRequestCallback[] = [];
-  vi.stubGlobal("requestAnimationFrame", (frame: FrameRequestCallback) => frames.push(frame));
-  vi.stubGlobal("cancelAnimationFrame", () => frames.splice(0));
+  stubFrames();
   const lab = new Lab(realPort(), { ...WORKBENCH_PLAYBACK, byBeat: true, hasTranscript });
   expect(await lab.opener.openAtRest(script)).toBe(true);
   let now = 0;
 
   async function nextFrame() {
-    for (const frame of frames.splice(0)) frame(now);
+    drawFrames(now);
     now += FRAME_MS;
     await new Promise((resolve) => setImmediate(resolve));
   }

@@ -1,5 +1,5 @@
 // Plays random sequences of free play's actions on a virtual clock, and checks each picture.
-import { afterEach, beforeAll, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { freePlayScript } from "../../src/engine/model/setups/free-play";
@@ -9,16 +9,13 @@ import { transcriptText } from "../../src/lab/export/transcript";
 import { falseCaptions, missedNews, unsteadyCauses } from "../support/beat-defects";
 import { defined } from "../support/defined";
 import { casesOfPart, sweepOf } from "../support/part";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 import { virtualLab } from "../support/virtual-lab";
 import { Dice } from "../support/wander";
 
 const ACTIONS = 5;
 /** An impatient user acts within this time. */
 const IMPATIENT_MS = 12_000;
-
-beforeAll(loadCore);
-afterEach(() => vi.unstubAllGlobals());
 
 /** Holds, releases or drops a message, or else returns the lines of another action. */
 function nextAction(lab: Lab, dice: Dice): string[] {

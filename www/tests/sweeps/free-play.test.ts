@@ -1,17 +1,15 @@
 // The stage has no overlap in random free play, with up to nine servers.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { SCRIPT_HEADER, SERVERS_MAX } from "../../src/engine/model/setups/presets";
 import { stepPictureAt, recordOf } from "../support/step-pictures";
 import { casesOfPart, sweepOf } from "../support/part";
-import { loadCore, playedFrames } from "../support/real";
+import { playedFrames } from "../support/real";
 import { LAB_STAGES, stageDefects } from "../support/stage-defects";
 import { Dice } from "../support/wander";
 
 const ACTIONS = 6;
 const STEPS_CHECKED = 12;
-
-beforeAll(loadCore);
 
 function randomScript(dice: Dice, count: number): string {
   const server = () => 1 + dice.below(count);

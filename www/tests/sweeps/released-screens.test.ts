@@ -1,22 +1,18 @@
 // The addresses of the stories' screens that release 56064f86 gave out.
 import { readFileSync } from "node:fs";
 
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { formatZxid } from "../../src/i18n/format";
 import { openScenario } from "../../src/manual/open-scenario";
 import { casesOfPart, thinned } from "../support/part";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
 const FILE = new URL("../../../tests/released/56064f86/moments.txt", import.meta.url);
 const SCREENS = readFileSync(FILE, "utf8").trimEnd().split("\n");
 
-let lab: Lab;
-beforeAll(async () => {
-  await loadCore();
-  lab = new Lab(realPort());
-});
+const lab = new Lab(realPort());
 
 /** Each server's role and last zxid, or what it has accepted in Paxos. */
 const serversIn = ({ stepPicture }: Lab): string[] =>

@@ -1,5 +1,5 @@
 // Plays every clip of every story on a virtual clock, and measures where its messages stop.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { instantAt } from "../../src/course/clips/timing";
 import type { Screen, ScenarioText } from "../../src/course/stories/scenario-text";
@@ -26,7 +26,7 @@ import type { Box } from "../../src/stage/pieces/marks";
 import { NO_SUBJECT } from "../../src/stage/subject";
 import { defined } from "../support/defined";
 import { casesOfPart } from "../support/part";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 import { coveredServers } from "../support/stage-defects";
 
 /** The sizes of a story's stage in windows of 1366×768 and 390×664. */
@@ -36,11 +36,7 @@ const SIZES = {
 };
 const DRAWN = { heartbeats: false, reducedMotion: false };
 
-let lab: Lab;
-beforeAll(async () => {
-  await loadCore();
-  lab = new Lab(realPort());
-});
+const lab = new Lab(realPort());
 
 /** A screen has no clip. `options` are those of the stage, apart from its size. */
 type Shot = {

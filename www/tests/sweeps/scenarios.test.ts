@@ -1,8 +1,7 @@
 // Plays every script of lessons/ in the WebAssembly module, and checks its result and its captions.
 // tests/integration/lessons.rs plays the same scripts natively.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
-import { WorkerClient } from "../../src/engine/worker-client";
 import type {
   ClientFrame,
   Frame,
@@ -14,12 +13,13 @@ import { type Scene, sentencesFor } from "../../src/i18n/caption";
 import { LANGUAGES } from "../../src/i18n/language";
 import { setLanguage } from "../../src/i18n/t.svelte";
 import { called, serverHost } from "../../src/engine/model/hosts";
+import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
 import { faultIndex } from "../../src/engine/model/reruns/sweep-choice";
 import { loadScenarioTexts } from "../../src/manual/load-scenario-texts";
 import { styleDefects } from "../support/captions";
 import { screenDefects } from "../support/screen-defects";
 import { casesOfPart, thinned } from "../support/part";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 import { unmappedEvents } from "../support/rules";
 import { runDefects } from "../support/stage-defects";
 
@@ -95,15 +95,7 @@ const PLAYED = [
   ),
 ];
 
-let client: WorkerClient;
-beforeAll(async () => {
-  await loadCore();
-  client = new WorkerClient(realPort(), {
-    loading: () => undefined,
-    ready: () => undefined,
-    failed: expect.fail,
-  });
-});
+const client = spareCore(realPort());
 
 /** What if? opens on a scenario's `@fault`, which it needs if its run has several. */
 async function faultDefects(name: string, position: number): Promise<string[]> {

@@ -1,5 +1,5 @@
 // Plays the clip of every story's screen on a virtual clock, and measures what a viewer would see.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { durationOf, instantAt } from "../../src/course/clips/timing";
 import type { Screen } from "../../src/course/stories/scenario-text";
@@ -20,7 +20,7 @@ import { openScenario } from "../../src/manual/open-scenario";
 import { filmExcerpt } from "../../tools/film-excerpt";
 import { defined } from "../support/defined";
 import { casesOfPart } from "../support/part";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
 const FRAME_MS = 20;
 /** The share of a link that a message may cover in one frame. */
@@ -28,11 +28,7 @@ const STEP_MAX = 0.07;
 /** A reader also looks at the picture. */
 const LOOKING_FACTOR = 1.6;
 
-let lab: Lab;
-beforeAll(async () => {
-  await loadCore();
-  lab = new Lab(realPort());
-});
+const lab = new Lab(realPort());
 
 type Sample = { position: number; flights: FlightNow[] };
 

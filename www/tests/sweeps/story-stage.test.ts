@@ -1,6 +1,6 @@
 // Films every clip of every story on a laptop and on a phone, and measures the scenes: what must
 // hold still, the counts, what a caption needs to be drawn, and where an offered action stands.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { STORIES, TOUR } from "../../src/course/stories/stories";
 import { freePlace } from "../../src/course/story-player/free-place";
@@ -23,15 +23,11 @@ import { textWidth } from "../../src/stage/pieces/text";
 import { isEqual } from "../../src/ui/cache";
 import { defined } from "../support/defined";
 import { casesOfPart } from "../support/part";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 import { textsOf } from "../support/stage-defects";
 import { DEVICES, type Film, filmsOf, type Shot } from "../support/story-shots";
 
-let lab: Lab;
-beforeAll(async () => {
-  await loadCore();
-  lab = new Lab(realPort());
-});
+const lab = new Lab(realPort());
 
 /** Each picture of a film with the one before it, from screen to screen. */
 function cutsOf({ before, frames, after }: Film): [Shot, Shot][] {

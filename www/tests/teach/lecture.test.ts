@@ -40,7 +40,7 @@ import { MARKDOWN_MAX } from "../../src/teach/slides/markdown";
 import Markdown from "../../src/teach/slides/Markdown.svelte";
 import Slide from "../../src/teach/slides/Slide.svelte";
 import { defined } from "../support/defined";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
 await loadReadyTexts();
 
@@ -195,7 +195,6 @@ test("the ready homework keeps the ids that its released hand-in codes name", as
 });
 
 test("the drill has four minutes for pairs, and one for each decision", async () => {
-  await loadCore();
   const item = defined(findReady("zab")?.lecture.items.find(({ is }) => is === "problem"));
   const seed = item.is === "problem" ? item.seed : 0;
   const { decisions } = await generateDrill(spareCore(realPort()), "voter", seed);

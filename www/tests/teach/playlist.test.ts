@@ -2,7 +2,7 @@
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 
 import * as fc from "fast-check";
-import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
+import { beforeEach, describe, expect, test } from "vitest";
 
 import { isCorrect } from "../../src/lab/exercise/wording";
 import { isLesson, loadLesson } from "../../src/course/lesson/catalogue";
@@ -37,7 +37,7 @@ import { TOPICS } from "../../src/course/problem/topics";
 import { findHandIns } from "../support/codes";
 import { reportOfText } from "../support/report";
 import { defined } from "../support/defined";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 import { fillStorage, openTab } from "../support/tabs";
 
 const STUDENTS = Number(process.env["STUDENTS"] ?? 4);
@@ -57,9 +57,7 @@ const HAND_IN: HandIn = {
   answers: [{ version: "v", choices: ["first", null, ""], reason: 'zxid "更大"\n😀' }],
 };
 
-beforeAll(loadCore);
 beforeEach(() => void openTab());
-afterEach(() => void vi.unstubAllGlobals());
 
 describe("a code", () => {
   const wrap = (text: string, end: string): string => text.replace(/.{5}/g, `$&${end}`);

@@ -9,10 +9,11 @@ import { type Frame, REVISION } from "../../src/engine/types";
 import type { Args } from "../../src/i18n/format";
 import * as i18n from "../../src/i18n/t.svelte";
 import { sections } from "../../src/lab/inspector/sections.svelte";
-import { type Picture, pictureAt } from "../../src/engine/model/picture/picture";
-import { BranchRecord } from "../../src/engine/model/record/branch-record";
+import type { Picture } from "../../src/engine/model/picture/picture";
+import type { BranchRecord } from "../../src/engine/model/record/branch-record";
 import { sweepOf, thinned } from "../support/part";
-import { loadCore, playedFrames } from "../support/real";
+import { playedFrames } from "../support/real";
+import { recordOf, stepPictureAt } from "../support/step-pictures";
 import { CLIENTS } from "./clients";
 import { DOOR } from "./door";
 import { MESSAGES } from "./messages";
@@ -72,7 +73,6 @@ const reached = new Set<string>();
 const falsehoods: string[] = [];
 
 beforeAll(async () => {
-  await loadCore();
   // A spy would be several times slower.
   Object.defineProperty(i18n, "t", {
     value: (...call: Parameters<typeof t>) => (sentences.push(call), t(...call)),
@@ -107,8 +107,7 @@ function checkFrames(
 ): void {
   const isCurrent = Number(/^given revision (\d+)/m.exec(script)?.[1] ?? REVISION) === REVISION;
   const hasGroups = /^given (group|weight)/m.test(script);
-  const record = new BranchRecord();
-  record.append(frames);
+  const record = recordOf(frames);
   record.close();
   const seen = new Set<string>();
   const refuted = new Set<string>();
@@ -116,12 +115,7 @@ function checkFrames(
   for (const world of frames.map((frame) => (last = new World(frame, last)))) {
     const { position, at_us, broken } = world.frame;
     if (broken.length === 0 && skips(world.frame)) continue;
-    const picture = pictureAt(
-      record,
-      { branch: 0, position, fraction: 0 },
-      { heartbeats: false, reducedMotion: false },
-    );
-    if (!picture) throw new Error(`${name} has no step ${position}`);
+    const { picture } = stepPictureAt(record, position);
     const show: Show = (subject, draw, state) => {
       if (state && seen.size === seen.add(JSON.stringify(state)).size) return;
       sentences = [];
