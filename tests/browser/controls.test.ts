@@ -2,11 +2,12 @@
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
+import { between } from "../../www/src/stage/ensemble/geometry";
 import { fastForward } from "./clock";
 import { acting, holds, lastStep, prepare, PROPOSING, SERVING } from "./core";
 import { test } from "./fixtures";
 import { axeFindings, type Lab, picture, type Reader, SIZES, type Visit } from "./harness";
-import { opened, state } from "./reader";
+import { button, opened, state } from "./reader";
 
 /** Both followers have logged the write, and S1's ACK is ahead of S2's. */
 const ACKING = [...PROPOSING, "run until last_durable(2) == (1,2) within 1s"];
@@ -21,8 +22,6 @@ async function visit(lab: Lab, reader: Reader, ...script: string[]): Promise<Vis
   return result;
 }
 
-const button = (page: Page, name: string | RegExp): Locator =>
-  page.getByRole("button", { name, exact: true });
 const menuItem = (page: Page, name: string | RegExp): Locator =>
   page.getByRole("menu").locator("button", { hasText: name });
 const action = (page: Page, id: string): Locator => page.locator(`[data-action=${id}]`);
@@ -46,11 +45,6 @@ async function centerOf(locator: Locator): Promise<Point> {
   const { x, y, width, height } = await boxOf(locator);
   return { x: x + width / 2, y: y + height / 2 };
 }
-
-const between = (a: Point, b: Point, share: number): Point => ({
-  x: a.x + (b.x - a.x) * share,
-  y: a.y + (b.y - a.y) * share,
-});
 
 async function drag(page: Page, from: Point, to: Point): Promise<void> {
   await page.mouse.move(from.x, from.y);

@@ -4,9 +4,7 @@ import { expect } from "vitest";
 
 import { test } from "./fixtures";
 import { axeFindings, picture, sideways, SIZES, waitFor } from "./harness";
-import { opened } from "./reader";
-
-const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+import { button, opened } from "./reader";
 
 /** Runs the edited script until it is quiet, and evaluates a predicate there. */
 async function runAndCheck(page: Page, predicate: string): Promise<boolean> {

@@ -7,14 +7,11 @@ import { fastForward, runFor } from "./clock";
 import { acting, lastStep } from "./core";
 import { test } from "./fixtures";
 import { axeFindings, framesAskedIn, SIZES } from "./harness";
-import { chooseScenario, opened, skim, state, until } from "./reader";
+import { button, chooseScenario, opened, skim, state, until } from "./reader";
 
 /** The number of controls in the idle lab of 0.2.0, and the buttons for the rule and for Paxos. */
 const CONTROLS_MAX = 37;
 const REACH_PX = 150;
-
-const button = (page: Page, name: string | RegExp): Locator =>
-  page.getByRole("button", { name, exact: true });
 
 async function distance(a: Locator, b: Locator): Promise<number> {
   const [first, second] = [await a.boundingBox(), await b.boundingBox()];

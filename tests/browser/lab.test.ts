@@ -5,10 +5,8 @@ import { expect } from "vitest";
 import { acting, holds, prepare, reach, SERVING } from "./core";
 import { test } from "./fixtures";
 import { framesAskedIn, waitFor } from "./harness";
-import { chooseScenario, opened, pictureText, saved, state } from "./reader";
+import { button, chooseScenario, opened, pictureText, saved, state } from "./reader";
 
-const button = (page: Page, name: string): Locator =>
-  page.getByRole("button", { name, exact: true });
 const tab = (page: Page, name: string): Locator => page.getByRole("tab", { name });
 
 /** The names of the visible controls, without the stage's pieces and the header's links and search. */

@@ -12,7 +12,7 @@ import { prepare, SERVING } from "./core";
 import { test } from "./fixtures";
 import { DIST, type Language } from "./harness";
 import { expectError } from "./page-errors";
-import { download, opened } from "./reader";
+import { click, download, opened } from "./reader";
 
 const SINGLE_FILE = pathToFileURL(join(DIST, "zablab.html")).href;
 
@@ -39,9 +39,6 @@ async function imitateOldestBrowsers(page: Page): Promise<void> {
     await route.fulfill({ response, body: script + (await response.text()) });
   });
 }
-
-const click = (page: Page, name: string): Promise<void> =>
-  page.getByRole("button", { name, exact: true }).click();
 
 test("the lab works with only the built-ins of the oldest supported browsers", async ({ lab }) => {
   const { page, close } = await lab.open({

@@ -7,14 +7,13 @@ import { expect } from "vitest";
 import { addressOf } from "../../www/src/teach/playlist/playlist-format";
 import { test } from "./fixtures";
 import { axeFindings } from "./harness";
-import { drop, opened, saved } from "./reader";
+import { button, drop, opened, saved } from "./reader";
 
 const PAGE = await readFile(new URL("../../docs/reference/scripts.md", import.meta.url), "utf8");
 const SECTION = PAGE.slice(PAGE.indexOf("### Stories"));
 const MARKUP = "<img src=x> **S2** [a](https://example.org) 过半";
 const SCRIPT = (/```text\n([^`]+)```/.exec(SECTION)?.[1] ?? "").replace(/It is in two.*/, MARKUP);
 
-const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const shows = (page: Page, name: string) => page.getByRole("heading", { name }).waitFor();
 
 async function expectSecondScreen(page: Page): Promise<void> {

@@ -6,14 +6,11 @@ import { fastForward } from "./clock";
 import { holds } from "./core";
 import { test } from "./fixtures";
 import { axeFindings, SIZES } from "./harness";
-import { opened, skim } from "./reader";
+import { button, opened, skim } from "./reader";
 
 const DUEL_ACTIONS_MAX = 14;
 
 type Phase = "Prepare" | "Accept";
-
-const button = (within: Page | Locator, name: string): Locator =>
-  within.getByRole("button", { name, exact: true });
 
 const phaseButton = (page: Page, proposer: string, phase: Phase): Locator =>
   button(page.getByRole("group", { name: `Phases of ${proposer}` }), phase);

@@ -1,7 +1,7 @@
 // Reads the model of an open page, and performs steps that many tests share.
 import { readFile } from "node:fs/promises";
 
-import type { Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
 import type { LabApi } from "../../www/src/engine/model/api";
@@ -79,6 +79,12 @@ export const pictureText = (page: Page): Promise<string> =>
 export const skim = (page: Page): Promise<void> =>
   page.evaluate(() => window.zablab.lab.player.configure({ readingTime: () => 0 }));
 
+export const button = (within: Page | Locator, name: string | RegExp): Locator =>
+  within.getByRole("button", { name, exact: true });
+
+export const click = (page: Page, name: string | RegExp): Promise<void> =>
+  button(page, name).click();
+
 /** Chooses an item of the scenario menu. */
 export async function chooseScenario(page: Page, name: string | RegExp): Promise<void> {
   await page.getByRole("button", { name: /^(Scenario|场景)/ }).click();
@@ -113,10 +119,7 @@ export const saved = async (page: Page): Promise<void> => {
 
 /** Clicks a button, and returns the file that it offers. */
 export async function download(page: Page, name: string): Promise<Buffer> {
-  const [file] = await Promise.all([
-    page.waitForEvent("download"),
-    page.getByRole("button", { name, exact: true }).click(),
-  ]);
+  const [file] = await Promise.all([page.waitForEvent("download"), click(page, name)]);
   return readFile(await file.path());
 }
 

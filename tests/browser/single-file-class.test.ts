@@ -10,6 +10,7 @@ import { sweepOf, thinned } from "../../www/tests/support/part";
 import { test } from "./fixtures";
 import { DIST, picture } from "./harness";
 import { localFiles } from "./local-files";
+import { click } from "./reader";
 
 const MARKUP = '=1+1 </title></script><img src=x onerror="alert(1)"> $& <!--';
 /** In the short version, the lecturer keeps two of the seven problems. */
@@ -21,9 +22,6 @@ const STUDENTS = thinned(
   ],
   2,
 );
-
-const click = (page: Page, name: string | RegExp): Promise<void> =>
-  page.getByRole("button", { name, exact: true }).click();
 
 async function present(page: Page): Promise<void> {
   await page.locator("[data-ready=zab]").getByRole("link", { name: "Present" }).click();

@@ -9,13 +9,10 @@ import { test } from "./fixtures";
 import { axeFindings, DIST, picture, SIZES } from "./harness";
 import { localFiles } from "./local-files";
 import { expectError } from "./page-errors";
-import { opened, state } from "./reader";
+import { click, opened, state } from "./reader";
 
 const ZABLAB = join(DIST, "zablab.html");
 const SAVE = "Save as an HTML file";
-
-const click = (page: Page, name: string): Promise<void> =>
-  page.getByRole("button", { name, exact: true }).click();
 
 function refuseStorage(): void {
   for (const area of ["localStorage", "sessionStorage"]) {

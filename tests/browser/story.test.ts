@@ -6,13 +6,12 @@ import { addressOf } from "../../www/src/teach/playlist/playlist-format";
 import { runUntil } from "./clock";
 import { test } from "./fixtures";
 import { axeFindings, sideways, SIZES, waitFor } from "./harness";
-import { saved } from "./reader";
+import { button, saved } from "./reader";
 
 const TOUR = "#/scenario/zab-in-ten-minutes";
 const SPLIT_BRAIN = "#/scenario/split-brain";
 const ITEMS = [{ is: "scenario", id: "split-brain" }] as const;
 
-const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const reached = (page: Page, mark: string) => page.locator(`[data-moment=${mark}]`).waitFor();
 const pictureBox = (page: Page) => page.locator("[data-story-picture]").boundingBox();
 const position = (page: Page) => page.evaluate(() => window.zablab.lab.position);

@@ -6,9 +6,7 @@ import { expect } from "vitest";
 
 import { test } from "./fixtures";
 import { axeFindings, picture, SIZES, waitFor } from "./harness";
-import { opened } from "./reader";
-
-const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+import { button, opened } from "./reader";
 
 async function openTab(page: Page, url: string): Promise<Page> {
   const tab = await page.context().newPage();
