@@ -91,13 +91,13 @@ pub(super) fn decode(input: &mut dyn Read) -> io::Result<impl BufRead> {
     if start == [0x1f, 0x8b] {
         (start, input) = peek(MultiGzDecoder::new(input), 2)?;
     }
-    let unit: Option<fn([u8; 2]) -> u16> = match start[..] {
-        [0xff, 0xfe] | [1..=127, 0] => Some(u16::from_le_bytes),
-        [0xfe, 0xff] | [0, 1..=127] => Some(u16::from_be_bytes),
+    let convert: Option<fn(&[u8]) -> String> = match start[..] {
+        [0xff, 0xfe] | [1..=127, 0] => Some(String::from_utf16le_lossy),
+        [0xfe, 0xff] | [0, 1..=127] => Some(String::from_utf16be_lossy),
         _ => None,
     };
-    if let Some(unit) = unit {
-        input = Box::new(Utf16 { input, unit, decoded: Cursor::default() });
+    if let Some(convert) = convert {
+        input = Box::new(Utf16 { input, convert, decoded: Cursor::default() });
     }
     Ok(BufReader::new(input))
 }
@@ -112,9 +112,11 @@ pub(super) fn peek<'a>(
     Ok((start.clone(), Box::new(Cursor::new(start).chain(input))))
 }
 
+/// Converts a stream block by block. `encoding_rs_io` would add about 100 kB of tables for other
+/// encodings to the page's download.
 struct Utf16<R> {
     input: R,
-    unit: fn([u8; 2]) -> u16,
+    convert: fn(&[u8]) -> String,
     decoded: Cursor<String>,
 }
 
@@ -123,8 +125,7 @@ impl<R: Read> Read for Utf16<R> {
         if self.decoded.fill_buf()?.is_empty() {
             let mut bytes = Vec::new();
             self.input.by_ref().take(BUFFER_LEN as u64).read_to_end(&mut bytes)?;
-            let units: Vec<u16> = bytes.as_chunks().0.iter().copied().map(self.unit).collect();
-            self.decoded = Cursor::new(String::from_utf16_lossy(&units));
+            self.decoded = Cursor::new((self.convert)(&bytes));
         }
         self.decoded.read(buffer)
     }
