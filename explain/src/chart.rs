@@ -1,5 +1,6 @@
 //! The roles of the servers over time, around one line or one incident.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use serde::Serialize;
@@ -46,6 +47,23 @@ struct Span {
 enum LaneState {
     Server(Role),
     Session(SessionState),
+    Witnessed(Witnessed),
+}
+
+/// What the logs of the others say about a server whose own log is silent.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+enum Witnessed {
+    /// They still followed it. It may have failed before they noticed.
+    Followed,
+}
+
+/// How long each leader was followed. A leader logs nothing while all is well, nor when it crashes.
+struct Followings {
+    /// The last position at which a learner served, by leader and epoch.
+    ends: BTreeMap<(Sid, u32), u32>,
+    /// The positions at which servers began to lead.
+    takeovers: BTreeSet<u32>,
 }
 
 #[derive(Debug, Serialize)]
@@ -73,6 +91,43 @@ pub(crate) fn known_terms(history: &History) -> impl Iterator<Item = &Term> {
     history.terms.iter().filter(|term| term.log != MIXED_LOG && term.role.is_some())
 }
 
+impl Followings {
+    fn new(history: &History) -> Followings {
+        let mut ends = BTreeMap::new();
+        let mut takeovers = BTreeSet::new();
+        for term in known_terms(history).filter(|term| term.served) {
+            let extent = extent(history, term);
+            if term.role == Some(Role::Leading) {
+                takeovers.insert(extent.start);
+            } else if term.is_learner()
+                && let Some(leadership) = term.leader.zip(term.epoch)
+            {
+                let end = ends.entry(leadership).or_insert(extent.end);
+                *end = extent.end.max(*end);
+            }
+        }
+        Followings { ends, takeovers }
+    }
+
+    /// Returns the positions after the last line of a leader's process at which it was followed.
+    fn after(&self, history: &History, term: &Term) -> Option<Range<u32>> {
+        if term.role != Some(Role::Leading) || history.next(term).is_some() {
+            return None;
+        }
+        let start = extent(history, term).end;
+        let mut end = *self.ends.get(&term.server.zip(term.epoch)?)?;
+
+        // A paused learner may notice the loss only after a restart or a new election.
+        if !history.is_last(term) {
+            end = end.min(history.events[term.events.end].position);
+        }
+        if let Some(takeover) = self.takeovers.range(start + 1..).next() {
+            end = end.min(*takeover);
+        }
+        if start < end { Some(start..end) } else { None }
+    }
+}
+
 impl Plotter<'_> {
     /// Returns the part of the chart that has this position.
     pub(crate) fn chart(&self, position: u32, incident: Option<&Incident>) -> Chart {
@@ -87,8 +142,8 @@ impl Plotter<'_> {
         let begin = if first == 0 { whole.start } else { starts[first] };
         let shown = begin..later.unwrap_or(whole.end);
 
-        let terms = known_terms(self.history);
-        let mut spans: Vec<Span> = terms.filter_map(|term| self.span(term, &shown)).collect();
+        let mut spans = Vec::new();
+        self.add_servers(&shown, &mut spans);
         self.add_sessions(&shown, &mut spans);
         Chart { spans, earlier: first.checked_sub(1).map(|index| starts[index]), later }
     }
@@ -119,6 +174,21 @@ impl Plotter<'_> {
         Point { position, time: ms.map(timestamp) }
     }
 
+    fn add_servers(&self, shown: &Range<u32>, spans: &mut Vec<Span>) {
+        let history = self.history;
+        let followings = Followings::new(history);
+        for term in known_terms(history) {
+            if let Some(role) = term.role {
+                let state = LaneState::Server(role);
+                spans.extend(self.span(term, state, extent(history, term), shown));
+            }
+            if let Some(followed) = followings.after(history, term) {
+                let state = LaneState::Witnessed(Witnessed::Followed);
+                spans.extend(self.span(term, state, followed, shown));
+            }
+        }
+    }
+
     fn add_sessions(&self, shown: &Range<u32>, spans: &mut Vec<Span>) {
         let stretches = sessions::stretches(self.history, shown);
         let lanes = stretches.chunk_by(|a, b| a.session == b.session);
@@ -137,9 +207,13 @@ impl Plotter<'_> {
         }
     }
 
-    fn span(&self, term: &Term, shown: &Range<u32>) -> Option<Span> {
-        let history = self.history;
-        let extent = extent(history, term);
+    fn span(
+        &self,
+        term: &Term,
+        role: LaneState,
+        extent: Range<u32>,
+        shown: &Range<u32>,
+    ) -> Option<Span> {
         if extent.start >= shown.end || extent.end < shown.start {
             return None;
         }
@@ -148,7 +222,7 @@ impl Plotter<'_> {
             lane: term.log,
             server: term.server,
             session: None,
-            role: LaneState::Server(term.role?),
+            role,
             leader: term.leader,
             epoch: term.epoch,
             from: self.point(extent.start.max(shown.start)),

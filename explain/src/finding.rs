@@ -280,7 +280,8 @@ pub(crate) struct Findings<'a> {
     episodes: &'a Episodes<'a>,
     order: &'a Order,
     by_topic: BTreeMap<Topic, BTreeMap<Key, Finding>>,
-    /// The topics that replace a problem at these positions, where it is part of a planned change.
+    /// The topics that replace a problem at these positions, where a planned change or a pause
+    /// explains it.
     pub side_effects: BTreeMap<u32, Topic>,
     /// Absorbs the occurrences beyond the limit.
     overflow: Option<Finding>,
@@ -309,7 +310,7 @@ impl<'a> Findings<'a> {
         event: &Event,
     ) -> &mut Finding {
         let topic = match self.side_effects.get(&event.position) {
-            Some(planned) if topic.severity() == Severity::Problem => *planned,
+            Some(effect) if topic.severity() == Severity::Problem => *effect,
             _ => topic,
         };
         let time = self.order.time(event);

@@ -441,7 +441,6 @@ kinds! {
     ServerMessage "server-message" (Problem, Fault) lesson "running" {
         ServerMessageClient "client" (Problem, Request),
         ServerMessageConnection "connection" (Problem, Connection),
-        ServerMessageDisk "disk",
         ServerMessageError "error",
         ServerMessageWarning "warning" (Event, Fault),
     }
@@ -460,6 +459,7 @@ kinds! {
     }
     SlowAck "slow-ack" (Problem, Link) lesson "disks" {}
     SlowFsync "slow-fsync" (Problem, Delay) lesson "disks" {
+        SlowFsyncPaused "paused" (Event, Delay),
         SlowFsyncStalled "stalled",
     }
     SlowSnapshot "slow-snapshot" (Problem, Delay) lesson "disks" {}

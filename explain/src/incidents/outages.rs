@@ -1,5 +1,6 @@
 //! Turns episodes into incidents: outages, changes of leader, absent servers and restarts.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use super::stalls::Stall;
@@ -490,7 +491,7 @@ impl<'a> Case<'a> {
                     fits && !finding.is(Kind::DataReset) && !(finding.is_healed && is_brief)
                 }
                 Part::Delay => {
-                    let is_long = finding.args.get("ms") >= Some(&Arg::Number(SYNC_LIMIT_MS_MIN));
+                    let is_long = delay(finding) >= Some(&Arg::Number(SYNC_LIMIT_MS_MIN));
                     is_involved && is_long && !has_stopped
                 }
                 Part::Exit | Part::Leadership => fits,
@@ -508,10 +509,16 @@ impl<'a> Case<'a> {
                 || it.id == Topic::CannotBindUnresolved
         };
         let candidates = self.problems(context).filter(|it| explains(it.1));
-        let best = candidates.min_by_key(|(_, it)| (it.part(), is_vague(it), it.extent.0));
+        let best = candidates
+            .min_by_key(|(_, it)| (it.part(), is_vague(it), Reverse(delay(it)), it.extent.0));
         let best = best.map(|it| it.0);
         if stall.is_some() { best } else { best.or(planned) }
     }
+}
+
+/// Returns the length of a pause or of a wait for the disk. The longest explains a timeout best.
+fn delay(finding: &Finding) -> Option<&Arg> {
+    if finding.part() == Part::Delay { finding.args.get("ms") } else { None }
 }
 
 /// Whether a server took a role, but evidently never served in it.

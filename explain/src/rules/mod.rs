@@ -13,6 +13,7 @@ mod guarantees;
 mod leadership;
 mod members;
 pub(crate) mod notices;
+mod pauses;
 mod ports;
 mod reconfig;
 mod replaced;
@@ -33,6 +34,7 @@ pub(crate) fn apply(
     findings: &mut Findings,
 ) {
     findings.side_effects = reconfig::side_effects(history);
+    findings.side_effects.extend(pauses::side_effects(history));
     let undone = expiries::undone(history, order);
     notices::explain(history, &undone, findings);
     let slow_syncs = sync::explain(history, findings);

@@ -153,7 +153,13 @@ impl<'a> Variant<'a> {
 
             let (timeline, begin) = self.locate(from);
             let (_, end) = self.locate(to);
-            if ![begin, begin.midpoint(end), end].iter().all(|it| timeline.has_role(role, *it)) {
+            let is_true = if role == "Followed" {
+                // Only the beginning of this bar is from the server's own log.
+                timeline.has_role("Leading", begin)
+            } else {
+                [begin, begin.midpoint(end), end].iter().all(|it| timeline.has_role(role, *it))
+            };
+            if !is_true {
                 errors.push(format!("S{} {role} from {begin:.1} to {end:.1}", span["server"]));
             }
             let leadership = number(&span["epoch"]).zip(number(&span["leader"]));

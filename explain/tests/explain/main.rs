@@ -1,6 +1,7 @@
 //! Tests of the log reader.
 
 mod archives;
+mod chart;
 mod clients;
 mod cuts;
 mod evidence;
@@ -9,6 +10,7 @@ mod incidents;
 mod later_lines;
 mod layouts;
 mod own_messages;
+mod pauses;
 mod ports;
 mod runs;
 mod stalls;

@@ -51,10 +51,7 @@ fn a_failover_leads_the_report_and_no_consequence_is_its_cause() {
         let context = format!("seed {seed}, {fault} {leader}: {found:?}");
         assert!(["failover", "outage"].contains(&headline.kind), "{context}");
         if let Some(cause) = cause {
-            // In a log, a pause that begins during an fsync is a slow fsync.
-            let is_in_fsync =
-                fault == "pause" && ["slow-fsync", "server-message.disk"].contains(&cause.topic);
-            assert!(causes.contains(&cause.kind) || is_in_fsync, "{context}");
+            assert!(causes.contains(&cause.kind), "{context}");
             assert_eq!(cause.server, Some(leader.into()), "{context}");
         }
     }

@@ -418,7 +418,8 @@ fn warn_if_slow(operation: &str, file: &FileId, began: Instant) {
         let ms = took.as_millis();
         let limit_ms = SYNC_WARN_THRESHOLD.as_millis();
         warn!(
-            "{operation} {file} took {ms} ms, more than {limit_ms} ms; this server's disk is slow"
+            "{operation} {file} took {ms} ms, more than {limit_ms} ms; this server's disk is slow, \
+             or its process was paused"
         );
     }
 }

@@ -16,6 +16,7 @@
     Looking: "?",
     Following: "F",
     Leading: "L",
+    Followed: "L?",
     Observing: "O",
     Connected: "+",
     Disconnected: "−",
@@ -50,8 +51,10 @@
     return session ? t("reader.session", { id: session }) : t("reader.session.unknown");
   }
 
-  const roleName = (role: Span["role"]): string =>
-    isSessionState(role) ? t(`reader.session.${role}`) : role.toUpperCase();
+  function roleName(role: Span["role"]): string {
+    if (role === "Followed") return t("reader.followed");
+    return isSessionState(role) ? t(`reader.session.${role}`) : role.toUpperCase();
+  }
 
   function labelOf({ role, epoch, leader }: Span): string {
     const name = roleName(role);

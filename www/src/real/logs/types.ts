@@ -168,7 +168,7 @@ count: number,
  */
 lesson: string, };
 
-export type LaneState = Role | SessionState;
+export type LaneState = Role | SessionState | Witnessed;
 
 /**
  * A sentence of the message catalog.
@@ -390,3 +390,8 @@ zxid: { epoch: number, counter: number },
 leader: number, };
 
 export type VoteField = "epoch" | "zxid" | "id";
+
+/**
+ * What the logs of the others say about a server whose own log is silent.
+ */
+export type Witnessed = "Followed";
