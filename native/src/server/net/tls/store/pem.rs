@@ -50,7 +50,6 @@ fn without_trust_settings(section: CertificateDer<'static>) -> CertificateDer<'s
 /// Trims each line and starts each section on a new line. As in ZooKeeper, commented-out sections
 /// are skipped.
 fn normalize(text: &str) -> String {
-    let text = text.replace('\u{feff}', "");
     let is_comment = |section: &str| section.split_once(END).is_some_and(|it| it.0.contains('#'));
     let sections = text.split(BEGIN).skip(1).filter(|section| !is_comment(section));
     let text: String = sections.flat_map(|section| ["\n", BEGIN, section]).collect();
