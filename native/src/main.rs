@@ -41,8 +41,11 @@ fn main() -> ExitCode {
     }
 
     let has_log_file = cli.log_file().is_some();
-    let result = cli::run(cli);
-    let result = zablab_cli::output::failure().map_or(result, |lost| Err(Failure::general(lost)));
+    let result = match (cli::run(cli), zablab_cli::output::failure()) {
+        (Err(failure), _) if !failure.message.is_empty() => Err(failure),
+        (_, Some(lost)) => Err(Failure::general(lost)),
+        (result, None) => result,
+    };
     let message = result.as_ref().err().map(|it| &it.message).filter(|it| !it.is_empty());
     if has_log_file && let Some(message) = message {
         // Standard error may point to a rotated log file by now.

@@ -155,6 +155,19 @@ fn a_closed_pipe_does_not_change_the_exit_code() {
 }
 
 #[test]
+#[cfg(target_os = "linux")]
+fn a_refused_thread_is_reported_with_its_cause() {
+    let output = Command::new(env!("CARGO_BIN_EXE_zablab-sim"))
+        .args(["fuzz", "--runs", "1"])
+        // No machine has room for such a stack.
+        .env("RUST_MIN_STACK", (1_u64 << 60).to_string())
+        .output()
+        .expect("the simulator starts");
+    assert_eq!(output.status.code(), Some(2), "{output:?}");
+    assert!(output.stderr.starts_with(b"cannot start a worker thread"), "{output:?}");
+}
+
+#[test]
 fn a_warning_names_its_line_and_keeps_the_exit_code() {
     for (last_line, code) in [("", 0), ("expect leads(1)", 1)] {
         let script = format!("zablab script 2\ngiven established\na: create /x\n{last_line}\n");

@@ -421,3 +421,13 @@ fn script_keyword_is_recognized_or_cannot_be_injected() {
     recognized.dedup();
     assert_eq!(recognized.join(" "), "start crash partition isolate heal pause resume wait");
 }
+
+#[test]
+#[cfg(target_os = "linux")]
+fn a_lost_report_is_neither_a_success_nor_a_finding() {
+    let project = Project::new();
+    let full = fs::File::options().write(true).open("/dev/full").expect("Linux has it");
+    let mut explorer = project.explorer(&["--only", "lose-reply A create /a"], RETRY_CREATE);
+    let (_, stderr) = project.expect(explorer.stdout(full), 3);
+    assert!(stderr.contains("cannot write to standard output"), "{stderr}");
+}

@@ -1,10 +1,11 @@
 //! A failing system call, or an input beyond a limit, is reported with its cause.
 
 use std::fs::File;
+use std::os::unix::fs::symlink;
 use std::process::{Command, Output, Stdio};
 
 use zablab_harness::requests::create;
-use zablab_harness::{Ensemble, zablab};
+use zablab_harness::{Ensemble, TempDir, zablab};
 
 fn run(arguments: &[&str], stdout: Stdio) -> Output {
     Command::new(zablab()).args(arguments).stdout(stdout).output().expect("the binary starts")
@@ -31,6 +32,40 @@ fn lost_output_is_a_failure() {
     ] {
         let full = File::options().write(true).open("/dev/full").expect("Linux has it");
         assert_fails_with(&run(arguments, full.into()), "cannot write to standard output");
+    }
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn a_refused_thread_is_a_failure() {
+    let ensemble = Ensemble::stopped(1, "");
+    let hosts = ensemble.all_hosts();
+    for arguments in [
+        &["cli", "--server", &hosts, "ls", "/"][..],
+        &["bench", "get", "--server", &hosts],
+        &["up", "--temporary", "--", "true"],
+        &["explore", "--", "true"],
+    ] {
+        let mut command = Command::new(zablab());
+        command.args(arguments).current_dir(ensemble.dir());
+        // No machine has room for such a stack.
+        command.env("RUST_MIN_STACK", (1_u64 << 60).to_string());
+        let output = command.output().expect("the binary starts");
+        assert_fails_with(&output, "cannot start the runtime thread");
+    }
+}
+
+#[test]
+fn an_unusable_directory_is_reported_with_its_error() {
+    let dir = TempDir::new();
+    let circle = dir.path().join("circle");
+    symlink(&circle, &circle).expect("a link");
+    let circle = circle.display().to_string();
+    let recording = format!("{circle}/a.zrec");
+
+    for option in [["--page", &circle], ["--save-if-failed", &recording]] {
+        let arguments = [&["up", "--temporary"], &option[..], &["--", "true"]].concat();
+        assert_fails_with(&run(&arguments, Stdio::null()), "levels of symbolic links");
     }
 }
 

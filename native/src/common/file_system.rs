@@ -27,6 +27,14 @@ pub fn is_known_to_exist(path: &Path) -> bool {
     path.try_exists().unwrap_or(false)
 }
 
+/// Checks that a path is a directory. `Path::is_dir` does not say why it is not.
+///
+/// # Errors
+/// Fails if the path is absent, inaccessible or another kind of file.
+pub fn require_dir(path: &Path) -> io::Result<()> {
+    if path.metadata()?.is_dir() { Ok(()) } else { Err(io::ErrorKind::NotADirectory.into()) }
+}
+
 /// The errors that mean "unsupported" for any operation.
 const UNSUPPORTED: [Errno; 5] =
     [Errno::INVAL, Errno::NOSYS, Errno::NOTSUP, Errno::OPNOTSUPP, Errno::NOTTY];

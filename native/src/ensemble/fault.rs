@@ -1,6 +1,5 @@
 //! `zablab fault`: sends one action to a running `zablab up`.
 
-use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 use std::{env, fs};
@@ -130,8 +129,7 @@ pub fn fault(args: &FaultArgs) -> Result<(), Failure> {
         let message = reply["message"].as_str().unwrap_or_default();
         return match reply["error"].as_str() {
             None if reply["action"].is_string() => {
-                // The action has succeeded even if standard output is closed.
-                let _ = writeln!(io::stdout(), "{message}");
+                print_line!("{message}");
                 Ok(())
             }
             // `up` limits the duration of one request.

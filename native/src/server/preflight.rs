@@ -102,6 +102,7 @@ pub fn run(path: &Path, purpose: Purpose, handshakes: Handle) -> Result<Prefligh
 ///
 /// # Errors
 /// Returns the first problem that would prevent the server from starting.
+#[expect(clippy::disallowed_methods, reason = "this runtime starts no thread")]
 pub fn check(path: &Path, purpose: Purpose) -> Result<Preflight, Failure> {
     let runtime = Builder::new_current_thread().enable_all().build().map_err(Failure::general)?;
     run(path, purpose, runtime.handle().clone())

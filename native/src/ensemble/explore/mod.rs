@@ -22,7 +22,6 @@ mod scenario;
 mod search;
 
 use std::ffi::OsString;
-use std::io::{self, Write};
 use std::path::PathBuf;
 use std::thread;
 use std::time::Duration;
@@ -31,7 +30,7 @@ use clap::Args;
 use tokio::runtime::Builder;
 use tokio::sync::{Semaphore, watch};
 use tracing::subscriber::{NoSubscriber, with_default};
-use zablab_cli::{DurationParser, Unit};
+use zablab_cli::{DurationParser, Unit, output};
 
 use super::connect::ConnectArgs;
 use super::interrupt::Interrupt;
@@ -208,7 +207,7 @@ pub fn explore(args: &ExploreArgs) -> Result<(), Failure> {
     // Suppress the message about the raised file limit, which is meant for server logs.
     with_default(NoSubscriber::new(), descriptors::raise_limit);
     runner::check_ports(args)?;
-    let interrupted = watch_signals().map_err(Failure::general)?;
+    let interrupted = watch_signals().map_err(|failure| cannot_explore(failure.message))?;
     let runner = Runner { args, interrupted, slots: Semaphore::new(args.jobs()) };
 
     let scenario = args.scenario();
@@ -220,8 +219,11 @@ pub fn explore(args: &ExploreArgs) -> Result<(), Failure> {
 
     let report = report::Report::new(args, &findings);
     let text = if args.json { report.json() } else { report.text() };
-    // The exit code is valid even if standard output is closed.
-    let _ = io::stdout().write_all(text.as_bytes());
+    output::print(format_args!("{text}"));
+    if let Some(lost) = output::failure() {
+        // The general exit code would mean that the test has a bug.
+        return Err(cannot_explore(lost));
+    }
 
     match (runner.signal(), report.exit_code()) {
         (Some(signal), _) => Err(test_command::ended_by(signal)),
@@ -231,9 +233,9 @@ pub fn explore(args: &ExploreArgs) -> Result<(), Failure> {
 }
 
 /// Returns a channel that receives the first signal that asks `explore` to stop.
-fn watch_signals() -> io::Result<watch::Receiver<Option<i32>>> {
-    let runtime = Builder::new_current_thread().enable_all().build()?;
-    let mut interrupt = runtime.block_on(async { Interrupt::new() })?;
+fn watch_signals() -> Result<watch::Receiver<Option<i32>>, Failure> {
+    let runtime = threads::build_runtime(&mut Builder::new_current_thread())?;
+    let mut interrupt = runtime.block_on(async { Interrupt::new() }).map_err(Failure::general)?;
     let (sender, receiver) = watch::channel(None);
     threads::start_or_exit("signals", move || {
         sender.send_replace(Some(runtime.block_on(interrupt.wait()).as_raw()))

@@ -18,6 +18,7 @@ use super::run::{self, Run};
 use super::scenario::Scenario;
 use super::{CANNOT_EXPLORE, ExploreArgs, cannot_explore, router};
 use crate::common::failure::Failure;
+use crate::common::threads;
 use crate::ensemble::live::client_faults::log::TrafficLog;
 use crate::ensemble::live::client_faults::rule::{Fault, Rule};
 use crate::ensemble::live::client_faults::{containers, scheduler};
@@ -156,8 +157,8 @@ impl Runner<'_> {
         let mut attempts = 0;
         loop {
             // Dropping the runtime ends the ensemble's tasks and closes their sockets.
-            let runtime = Builder::new_current_thread().enable_all().build();
-            let runtime = runtime.map_err(cannot_explore)?;
+            let runtime = threads::build_runtime(&mut Builder::new_current_thread());
+            let runtime = runtime.map_err(|failure| cannot_explore(failure.message))?;
             let result = runtime.block_on(self.attempt(scenario, setup, START_TIMEOUTS[attempts]));
             attempts += 1;
 

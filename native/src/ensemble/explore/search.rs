@@ -17,9 +17,10 @@ use super::queue::Queue;
 use super::run::Run;
 use super::runner::{Runner, Timing};
 use super::scenario::Scenario;
-use super::{CANNOT_EXPLORE, ExploreArgs, SERVERS_FOR_FAILOVER, cores};
+use super::{CANNOT_EXPLORE, ExploreArgs, SERVERS_FOR_FAILOVER, cannot_explore, cores};
 use crate::common::failure::Failure;
 use crate::common::report_text::count;
+use crate::common::threads;
 use crate::ensemble::live::client_faults::activity::DEFAULT_IDLE_TIME;
 use crate::ensemble::live::client_faults::order::Order;
 use crate::server::attach::session::SessionName;
@@ -110,7 +111,15 @@ pub fn search(runner: &Runner<'_>) -> Result<Findings, Failure> {
     let state = Mutex::new(State { findings, planner, progress, checks, running: 0, error: None });
     let deadline = started + args.budget;
     let search = Search { runner, timing, deadline, state, changed: Condvar::new() };
-    thread::scope(|scope| (0..args.jobs()).for_each(|_| drop(scope.spawn(|| search.work()))));
+    thread::scope(|scope| {
+        for _ in 0..args.jobs() {
+            if let Err(refusal) = threads::start_scoped(scope, "job", || search.work()) {
+                // The jobs that have started end with their current runs.
+                search.state().error.get_or_insert(cannot_explore(refusal));
+                break;
+            }
+        }
+    });
 
     let State { mut findings, progress, error, .. } =
         search.state.into_inner().unwrap_or_else(PoisonError::into_inner);
@@ -216,9 +225,10 @@ fn run_undisturbed(runner: &Runner<'_>) -> Result<Vec<Run>, Failure> {
 
     let timing = timing(args, std::slice::from_ref(&first));
     thread::scope(|scope| {
-        let threads: Vec<_> =
-            (1..LEARNING_RUNS).map(|_| scope.spawn(|| runner.run(&plain, timing))).collect();
-        let others = threads.into_iter().map(|it| it.join().expect("a run does not panic"));
+        let start = |_| threads::start_scoped(scope, "job", || runner.run(&plain, timing));
+        let jobs: Result<Vec<_>, String> = (1..LEARNING_RUNS).map(start).collect();
+        let jobs = jobs.map_err(cannot_explore)?;
+        let others = jobs.into_iter().map(|it| it.join().expect("a run does not panic"));
         [Ok(first)].into_iter().chain(others).collect()
     })
 }

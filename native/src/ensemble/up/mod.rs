@@ -16,6 +16,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
+use tokio::runtime::Builder;
 use tokio::sync::mpsc;
 use tokio::time::Instant;
 use tracing::level_filters::LevelFilter;
@@ -28,7 +29,7 @@ use self::layout::{Layout, Member};
 use super::interrupt::Interrupt;
 use super::ports;
 use crate::common::failure::Failure;
-use crate::common::{descriptors, shell_words};
+use crate::common::{descriptors, shell_words, threads};
 use crate::ensemble::fault::{CONTROL_VARIABLE, DEFAULT_DATA};
 use crate::ensemble::live::api::ApiError;
 use crate::ensemble::live::supervisor::ProcessEvent;
@@ -70,7 +71,7 @@ pub fn up(args: &UpArgs, log: LevelFilter) -> Result<(), Failure> {
 
     // Suppress the message about the raised file limit, which is meant for server logs.
     with_default(NoSubscriber::new(), descriptors::raise_limit);
-    let runtime = tokio::runtime::Runtime::new().map_err(Failure::general)?;
+    let runtime = threads::build_runtime(&mut Builder::new_multi_thread())?;
     let result = runtime.block_on(run(args, members, options));
     runtime.shutdown_background();
     result

@@ -15,6 +15,7 @@ use tokio::time::{sleep, timeout};
 
 use super::UpArgs;
 use crate::common::failure::Failure;
+use crate::common::file_system::require_dir;
 use crate::common::process::{Process, is_same_file};
 use crate::common::secret_files::is_private_name;
 use crate::ensemble::fault::CONTROL_VARIABLE;
@@ -44,10 +45,13 @@ pub fn check_arguments(args: &UpArgs) -> Result<(), String> {
     let is_in_data = !args.temporary && is_same_file(&path.with_file_name("."), &args.data);
     let reason = match path.parent() {
         _ if is_in_data && path.file_name().is_some_and(is_private_name) => {
-            "`zablab up` uses that file, and deletes it at exit"
+            "`zablab up` uses that file, and deletes it at exit".to_owned()
         }
-        _ if path.is_dir() => "it is a directory",
-        Some(dir) if dir != Path::new("") && !dir.is_dir() => "its directory does not exist",
+        _ if path.is_dir() => "it is a directory".to_owned(),
+        Some(dir) if dir != Path::new("") => match require_dir(dir) {
+            Ok(()) => return Ok(()),
+            Err(error) => format!("cannot use {}: {error}", dir.display()),
+        },
         _ => return Ok(()),
     };
     Err(format!("cannot save a recording as {}: {reason}", path.display()))

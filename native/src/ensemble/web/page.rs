@@ -17,6 +17,7 @@ use axum::http::{HeaderMap, HeaderValue, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use flate2::read::GzDecoder;
 
+use crate::common::file_system::require_dir;
 use crate::common::secret_files::is_private_name;
 
 /// The web UI's content security policy, extended with a `frame-ancestors` directive.
@@ -54,15 +55,15 @@ impl Page {
     /// files.
     ///
     /// # Errors
-    /// The requested path is not a directory.
+    /// The requested path is not an accessible directory.
     pub fn find(requested: Option<&Path>) -> Result<Option<Page>, String> {
         let binary = std::env::current_exe().unwrap_or_default();
         let installed = binary.parent().map(|directory| directory.join(INSTALLED));
         match (requested, installed) {
-            (Some(directory), _) if !directory.is_dir() => {
-                Err(format!("{} is not a directory", directory.display()))
-            }
-            (Some(directory), _) => Ok(Some(Page::Directory(directory.to_owned()))),
+            (Some(directory), _) => match require_dir(directory) {
+                Ok(()) => Ok(Some(Page::Directory(directory.to_owned()))),
+                Err(error) => Err(format!("cannot use {}: {error}", directory.display())),
+            },
             (None, Some(directory)) if directory.is_dir() => Ok(Some(Page::Directory(directory))),
             (None, _) => Ok(Page::embedded()),
         }

@@ -43,6 +43,7 @@ pub fn parse_mode(answer: &str) -> Option<String> {
 
 /// Returns whether a server is serving clients at `client_addr`. Blocks, so it must be called
 /// outside an async runtime.
+#[expect(clippy::disallowed_methods, reason = "this runtime starts no thread")]
 pub fn is_serving(client_addr: &HostPort) -> bool {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     runtime

@@ -35,7 +35,7 @@ use zablab_core::wire::client::{CreateMode, Response};
 use crate::common::default_servers::default_servers;
 use crate::common::descriptors;
 use crate::common::failure::Failure;
-use crate::common::session_timeout;
+use crate::common::{session_timeout, threads};
 use args::Workload;
 use connection::{Connection, Error};
 use pool::{Client, NextAction, UNMEASURED_DEPTH};
@@ -58,9 +58,9 @@ const PROGRESS_INTERVAL: Duration = Duration::from_millis(250);
 pub fn bench(args: &BenchArgs) -> Result<(), Failure> {
     // Suppress the log output of `raise_limit`, which is intended for servers.
     with_default(NoSubscriber::new(), descriptors::raise_limit);
-    let mut runtime = tokio::runtime::Builder::new_multi_thread();
-    let runtime = runtime.worker_threads(args.threads.into()).enable_all().build();
-    runtime.map_err(Failure::general)?.block_on(run_benchmark(args))
+    let mut builder = tokio::runtime::Builder::new_multi_thread();
+    let runtime = threads::build_runtime(builder.worker_threads(args.threads.into()))?;
+    runtime.block_on(run_benchmark(args))
 }
 
 async fn run_benchmark(args: &BenchArgs) -> Result<(), Failure> {

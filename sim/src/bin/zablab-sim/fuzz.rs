@@ -104,7 +104,8 @@ pub(crate) struct Options {
 
 fn parse_directory(path: &str) -> Result<PathBuf, String> {
     let path = PathBuf::from(path);
-    if path.is_dir() { Ok(path) } else { Err("no such directory".to_owned()) }
+    let metadata = path.metadata().map_err(|error| error.to_string())?;
+    if metadata.is_dir() { Ok(path) } else { Err("not a directory".to_owned()) }
 }
 
 /// Validates the lab's URL and strips its fragment.
@@ -147,7 +148,8 @@ impl Options {
     }
 }
 
-/// Runs the `fuzz` command. Returns an error if a failing schedule cannot be saved.
+/// Runs the `fuzz` command. Returns an error if a thread cannot start, or if a failing schedule
+/// cannot be saved.
 pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     let hook = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |info| {
@@ -159,7 +161,7 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
         print_bug_notes(options);
     }
     let begin = Instant::now();
-    let tally = run_all(options, begin);
+    let tally = run_all(options, begin)?;
     let seconds = begin.elapsed().as_secs_f64();
 
     let found =
@@ -248,7 +250,7 @@ impl Totals {
 }
 
 /// Distributes seeds to worker threads and collects their reports in seed order.
-fn run_all(options: &Options, begin: Instant) -> Totals {
+fn run_all(options: &Options, begin: Instant) -> Result<Totals, String> {
     let next = AtomicU64::new(0);
     let stop = AtomicBool::new(false);
     let mut tally = Totals::default();
@@ -258,7 +260,11 @@ fn run_all(options: &Options, begin: Instant) -> Totals {
             let sender = sender.clone();
             let next = &next;
             let stop = &stop;
-            scope.spawn(move || run_worker(options, begin, next, stop, &sender));
+            let work = move || run_worker(options, begin, next, stop, &sender);
+            if let Err(error) = std::thread::Builder::new().spawn_scoped(scope, work) {
+                stop.store(true, Ordering::Relaxed);
+                return Err(format!("cannot start a worker thread: {error}"));
+            }
         }
         drop(sender);
 
@@ -283,8 +289,8 @@ fn run_all(options: &Options, begin: Instant) -> Totals {
                 print_progress(&tally, begin.elapsed().as_secs_f64());
             }
         }
-    });
-    tally
+        Ok(tally)
+    })
 }
 
 fn print_progress(tally: &Totals, seconds: f64) {
