@@ -16,7 +16,7 @@
     Looking: "?",
     Following: "F",
     Leading: "L",
-    Followed: "L?",
+    Followed: "L",
     Observing: "O",
     Connected: "+",
     Disconnected: "−",
