@@ -3,6 +3,7 @@ import { parse } from "csv-parse/browser/esm/sync";
 
 import { groupBy } from "../../engine/model/group-by";
 import { shorten } from "../../engine/model/shorten";
+import { quoteCell } from "../../ui/csv-encoding";
 import type { Located } from "../playlist/code-encoding";
 import { type HandIn, locateHandIns } from "../playlist/hand-in-code";
 import { findRunLinks, locatePlaylists, type Playlist } from "../playlist/playlist-format";
@@ -51,7 +52,6 @@ export type Claim = { id: string; name: string };
 /** The object replacement character. */
 export const CODE = "\ufffc";
 
-type Span = { start: number; end: number };
 /** `around` is the normalized text, with `CODE` in place of each finding. */
 type Line = {
   line: number;
@@ -60,14 +60,14 @@ type Line = {
   findings: Finding[];
   delimiters: string[];
 };
-type Found = Span & { finding: Finding };
+type Found = { start: number; end: number; finding: Finding };
 
 const LABEL_MAX = 300;
 /** The columns that name a student come early, and a gradebook can have hundreds. */
 const CELLS_MAX = 40;
 export const DELIMITERS = ["\t", ";", ","];
-/** A quoted CSV field, which may contain line breaks. */
-const QUOTED = /(?:^|[,;\t])"[^"]*(?:""[^"]*)*"(?=[,;\t]|$)/gm;
+/** A quote inside a cell is text, as in `="007"`. A record with an unclosed quote is left out. */
+const LENIENT = { ltrim: true, relax_quotes: true, skip_records_with_error: true };
 
 function findAll(text: string): Found[] {
   const each = <T extends object>(
@@ -94,24 +94,24 @@ function findAll(text: string): Found[] {
   ].sort((a, b) => a.start - b.start);
 }
 
-/** Returns the lines of a text. A line break inside one of the `unbroken` spans does not count. */
-function* recordsOf(
-  text: string,
-  unbroken: readonly Span[],
-): Generator<Span & { line: number; nextLine: number }> {
-  const isInside = new Uint8Array(text.length + 1);
-  for (const { start, end } of unbroken) isInside.fill(1, start, end);
-  let start = 0;
-  let line = 1;
-  let nextLine = 1;
-  for (const { index: end } of text.matchAll(/\n|$/g)) {
-    nextLine += 1;
-    if (isInside[end]) continue;
-    yield { start, end, line, nextLine };
-    start = end + 1;
-    line = nextLine;
-  }
+/** Returns the records of a text, as they are written. Pasted text may have tables of each kind. */
+function recordsOf(text: string): string[] {
+  const options = { delimiter: DELIMITERS, record_delimiter: "\n", relax_column_count: true };
+  const parsed = parse(`${text}\n`, { ...LENIENT, ...options });
+
+  // A stray quote must not join the rows of several students.
+  const lines = text.split("\n");
+  let next = 0;
+  const records = parsed.flatMap((cells) => {
+    const own = lines.slice(next, (next += lineCount(cells.join(""))));
+    const record = own.join("\n");
+    const isQuoted = (cell: string) => !cell.includes("\n") || record.includes(quoteCell(cell));
+    return cells.every(isQuoted) ? [record] : own;
+  });
+  return records.concat(lines.slice(next));
 }
+
+const lineCount = (text: string): number => text.split("\n").length;
 
 function labelOf(text: string): string {
   const parts = text
@@ -122,23 +122,22 @@ function labelOf(text: string): string {
   return shorten(parts.join(" · "), LABEL_MAX);
 }
 
+// A line break is part of a cell.
+const parseRecord = (text: string, delimiter: string | string[]): string[] | undefined =>
+  parse(text, { ...LENIENT, delimiter, record_delimiter: "\0" })[0];
+
+/**
+ * Returns the delimiters that a record has between its cells, and not only inside them. The parser's
+ * `delimiter_auto` finds one for a whole text, and fails on characters outside ASCII.
+ */
 function delimitersIn(text: string): string[] {
-  const unquoted = text.replace(QUOTED, (field) => field.slice(0, field.indexOf('"')));
-  return DELIMITERS.filter((delimiter) => unquoted.includes(delimiter));
+  const content = parseRecord(text, DELIMITERS)?.join("") ?? "";
+  return DELIMITERS.filter((one) => text.split(one).length > content.split(one).length);
 }
 
 /** A row without a delimiter, or with a quote that is never closed, is one cell. */
 export function splitCells(text: string, delimiter: string): string[] {
-  if (delimiter === "") return [text];
-  const [cells = [text]] = parse(text, {
-    delimiter,
-    // A line break is part of a cell.
-    record_delimiter: "\0",
-    ltrim: true,
-    relax_quotes: true,
-    skip_records_with_error: true,
-  });
-  return cells;
+  return delimiter === "" ? [text] : (parseRecord(text, delimiter) ?? [text]);
 }
 
 function cellsOf(text: string, delimiter: string): string[] {
@@ -171,29 +170,26 @@ function writtenLines(source: string): string[] {
 export function rowsOf(source: string, file = ""): Row[] {
   // Chinese punctuation would be normalized to the delimiters of a table.
   const text = stripMarkup(source)
-    .replace(/[，；＂]/g, " ")
+    .replace(/[，；＂\ufffc]/g, " ")
     .normalize("NFKC");
   const found = findAll(text);
-  const quoted = Array.from(text.matchAll(QUOTED), ({ 0: field, index }) => ({
-    start: index,
-    end: index + field.length,
-  }));
+  const gaps = [0, ...found.map(({ end }) => end)].map((start, at) =>
+    text.slice(start, found[at]?.start),
+  );
+
   const lines = writtenLines(source);
   const records: Line[] = [];
-  let next = 0;
-  for (const { start, end, line, nextLine } of recordsOf(text, [...found, ...quoted])) {
-    const findings: Finding[] = [];
-    let around = "";
-    let offset = start;
-    for (let code = found[next]; code && code.start < end; code = found[++next]) {
-      findings.push(code.finding);
-      around += text.slice(offset, code.start) + CODE;
-      offset = code.end;
-    }
-    around += text.slice(offset, end);
-    const written = lines.slice(line - 1, nextLine - 1).join("\n");
-    if (findings.length > 0 || /[\p{L}\p{N}]/u.test(around))
-      records.push({ line, written, around, findings, delimiters: delimitersIn(around) });
+  let nextCode = 0;
+  let nextLine = 0;
+  for (const around of recordsOf(gaps.join(CODE))) {
+    const codes = found.slice(nextCode, (nextCode += around.split(CODE).length - 1));
+    const line = nextLine + 1;
+    nextLine += lineCount(around + codes.map(({ start, end }) => text.slice(start, end)).join(""));
+    if (codes.length === 0 && !/[\p{L}\p{N}]/u.test(around)) continue;
+
+    const written = lines.slice(line - 1, nextLine).join("\n");
+    const findings = codes.map(({ finding }) => finding);
+    records.push({ line, written, around, findings, delimiters: delimitersIn(around) });
   }
 
   // A student's text may contain any delimiter, so the one that most rows have comes first.
