@@ -9,7 +9,6 @@ mod data_size;
 mod defaults;
 mod departures;
 mod electors;
-mod encodings;
 mod explain;
 mod frames;
 mod fuzz;

@@ -87,8 +87,16 @@ fn scripts_as_people_save_them_give_the_same_run() {
         assert_eq!(run_content("saved.txt", &saved), expected, "{saved:x?}");
     }
     let latin1: Vec<u8> = clean.chars().map(|c| c as u8).collect();
-    let notice = format!("line 4 is not UTF-8; reading Windows-1252\n{}", expected.1);
-    assert_eq!(run_content("saved.txt", &latin1), (Some(0), notice));
+    let (code, output) = run_content("saved.txt", &latin1);
+    assert!(code == Some(0) && output.ends_with(&expected.1), "{output}");
+}
+
+#[test]
+fn a_command_that_is_not_utf8_is_shown_as_it_was_read() {
+    let gbk = b"zablab script 2\n# \xd0\xc4\xcc\xf8\nstart 1\nc: create /a \"\xc4\xe3\xba\xc3\"";
+    let (_, output) = run_content("legacy.txt", gbk);
+    assert!(output.contains("line 4 is not UTF-8, and was read as Windows-1252"), "{output}");
+    assert!(output.contains("save the file as UTF-8:\n  c: create /a \"ÄãºÃ\"\n"), "{output}");
 }
 
 #[test]
@@ -129,10 +137,6 @@ fn a_file_that_cannot_run_is_named_for_what_it_is() {
         (b"\x89PNG\r\n\x1a\n\0\0\0", "not a text file"),
         (b"Buy milk.", "not a script"),
         (b"tickTime=2000\n", "this is a zoo.cfg"),
-        (
-            b"start 1\nc: create /a \"\xc4\xe3\xba\xc3\"",
-            "line 2: the text is not UTF-8, probably GBK",
-        ),
         (b"given tick 0ms", "a tick of at least 1ms"),
         (b"given tick 500", "did you mean: given tick 500ms"),
     ] {

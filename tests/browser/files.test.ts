@@ -58,6 +58,24 @@ test("a known bug is marked on every export, and its run comes back from a link 
   await close();
 });
 
+test("a script that is not Unicode opens in the encoding that the user chooses", async ({
+  lab,
+}) => {
+  const { page, close } = await lab.open({ calm: true, greeted: true });
+  await opened(page);
+  const big5 = Buffer.from("zablab script 2\nstart all # \xa7\x41\xa6\x6e\n", "latin1");
+  const dialog = page.getByRole("dialog", { name: "Choose the encoding" });
+
+  await drop(page, "old.txt", big5);
+  await dialog.getByRole("button", { name: "Close" }).click();
+  await page.getByRole("alert").getByText("no encoding was chosen").waitFor();
+
+  await drop(page, "old.txt", big5);
+  await dialog.getByRole("button", { name: /你好.*Big5/ }).click();
+  await waitFor(page, () => window.zablab.lab.source?.includes("你好") === true);
+  await close();
+});
+
 test("an image shows a truncated entry, as the stage does", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, greeted: true });
   await opened(page);

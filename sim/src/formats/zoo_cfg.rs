@@ -1,10 +1,9 @@
 //! Extracts `zoo.cfg` lines from text as people paste it: from a tutorial, a chat or a Compose
-//! file. The server's own parser then reads them.
+//! file. The server's own parser then reads them. YAML is parsed by the page.
 
 mod environment;
 mod image;
 mod jvm_option;
-mod nesting;
 mod variable;
 
 use zablab_core::config::Config;
@@ -15,6 +14,8 @@ use zablab_core::text::pasted::{
 use crate::script::syntax::ast::Given;
 use image::Image;
 use jvm_option::JvmOption;
+
+pub(crate) use environment::names_variable;
 
 type ToSetting = fn(&Config) -> Given;
 
@@ -46,6 +47,21 @@ const STRUCTURAL_KEYS: [&str; 5] = ["server.", "group.", "weight.", "dataDir", "
 
 /// A line and its number in the pasted text.
 pub(crate) type Line = (u32, String);
+
+/// A line of the pasted text.
+struct SourceLine<'a> {
+    number: u32,
+    written: &'a str,
+    /// The line without prompts, markup and comments.
+    code: &'a str,
+}
+
+impl<'a> SourceLine<'a> {
+    fn new(number: u32, written: &'a str) -> SourceLine<'a> {
+        let code = shell_command(written).unwrap_or(strip_markup(written).text);
+        SourceLine { number, written, code: strip_comment(code) }
+    }
+}
 
 /// The lines of a `zoo.cfg`.
 #[derive(Debug, Default)]
@@ -95,12 +111,26 @@ impl PastedConfig {
             }
         }
 
-        let code = written.iter().map(|it| shell_command(it).unwrap_or(strip_markup(it).text));
-        let code: Vec<&str> = code.map(strip_comment).collect();
-        let mut config = environment::read(&written, &code);
+        let has_sections = written.iter().any(|line| is_section_head(line.trim()));
+        let lines: Vec<_> = (1..).zip(written).map(|(at, it)| SourceLine::new(at, it)).collect();
+        let mut config = PastedConfig::read_lines(&lines, has_sections);
+        if is_numbered {
+            config.remarks.push(Remark::LineNumbers);
+        }
+        config
+    }
+
+    /// Reads the scalars of a YAML document, of which each is one line.
+    pub(crate) fn read_yaml(lines: &[Line], has_sections: bool) -> PastedConfig {
+        let lines: Vec<_> = lines.iter().map(|(at, it)| SourceLine::new(*at, it)).collect();
+        PastedConfig::read_lines(&lines, has_sections)
+    }
+
+    fn read_lines(lines: &[SourceLine<'_>], has_sections: bool) -> PastedConfig {
+        let mut config = environment::read(lines);
         // An image's defaults have no line number.
         if config.lines.iter().all(|(number, _)| *number == 0) {
-            let mut file = PastedConfig::read_file(&written, &code);
+            let mut file = PastedConfig::read_file(lines, has_sections);
             let has_setting = file.properties().any(|(key, _)| known_key(key).is_some());
             if has_setting || !config.has_unapplied_variables() {
                 let is_source = |it: &Remark| matches!(it, Remark::Environment | Remark::Image(..));
@@ -109,19 +139,15 @@ impl PastedConfig {
             }
         }
 
-        if is_numbered {
-            config.remarks.push(Remark::LineNumbers);
-        }
         config.correct_keys();
         config
     }
 
-    fn read_file(written: &[&str], code: &[&str]) -> PastedConfig {
-        let is_foreign = nesting::has_sections(written);
+    fn read_file(lines: &[SourceLine<'_>], is_foreign: bool) -> PastedConfig {
         let mut file = PastedConfig { is_foreign, ..PastedConfig::default() };
-        for (number, (written, line)) in (1..).zip(written.iter().zip(code)) {
-            let is_command = shell_command(written).is_some() && !is_setting(line);
-            file.add_line(number, if is_command { "" } else { line });
+        for line in lines {
+            let is_command = shell_command(line.written).is_some() && !is_setting(line.code);
+            file.add_line(line.number, if is_command { "" } else { line.code });
         }
         file
     }
@@ -188,6 +214,14 @@ impl PastedConfig {
             *line = format!("{known}={}", unquote(value.trim_end_matches([';', ','])));
         }
     }
+}
+
+/// Returns true for `[zookeeper]`, or a line that opens a pair of braces. The keys of such a
+/// section may belong to another program.
+fn is_section_head(line: &str) -> bool {
+    let is_name = |name: &str| name.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c));
+    let name = line.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
+    name.is_some_and(is_name) || (line.ends_with('{') && !starts_comment(line))
 }
 
 /// Returns the text after a shell's prompt, such as `$`, `[root@node1 conf]#` or `C:\conf>`.

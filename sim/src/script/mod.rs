@@ -25,7 +25,7 @@ pub use execution::warnings::Warning;
 pub(crate) use execution::warnings::is_futile;
 pub use execution::{events, predicate, value};
 pub(crate) use parsing::error::ParseError;
-pub use parsing::parse::{parse, parse_action};
+pub use parsing::parse::{parse, parse_action, split_comment};
 pub(crate) use parsing::parse::{parse_predicate, parse_predict};
 pub use parsing::{completion, suggest};
 pub use syntax::actions::Action;

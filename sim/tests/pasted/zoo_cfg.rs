@@ -1,4 +1,5 @@
-//! `zoo.cfg` files, excerpts and Compose files.
+//! `zoo.cfg` files, excerpts and the variables of containers. The syntax of YAML is tested in the
+//! page, which parses it (www/tests/lab/yaml-import.test.ts).
 
 use zablab_sim::formats::input::{TextKind, identify};
 use zablab_sim::lab::editor::messages::{Change, Scenario};
@@ -121,11 +122,11 @@ fn the_variables_of_common_images_give_the_same_result() {
     };
     for text in [
         format!("services:\n{}{}", service(list), service(&list.replace("=b", "=0.0.0.0"))),
-        service(&format!(">-\n        {}", list.replace(' ', "\n        "))),
         "  - ZOO_TICK_TIME=${TICK:-500}\n  - \"ZOO_SYNC_LIMIT=2\"\n  - ZOO_SERVERS=a:1:2::1,b:1:2::2,c:1:2:observer::3".into(),
         "ZOOKEEPER_TICK_TIME: 500\nZOOKEEPER_SYNC_LIMIT: 2\nZOOKEEPER_SERVERS: a:1:2;b:1:2;c:1:2:observer\n\
          KAFKA_ZOOKEEPER_TICK_TIME: 9".into(),
-        format!("- name: ZOO_CFG_EXTRA\n  value: \"tickTime=500 syncLimit=2\"\n- name: ZOO_SERVERS\n  value: {list}"),
+        format!("ZOO_CFG_EXTRA=\"tickTime=500 syncLimit=2\"\nZOO_SERVERS={list}"),
+        format!("docker run -e \"ZOO_TICK_TIME=500\" -e ZOO_SYNC_LIMIT=2 -e ZOO_SERVERS=\"{}\" zookeeper", list.replace(' ', " \\\n  ")),
         format!("$ docker run -e ZOO_TICK_TIME=500 -e ZOO_SYNC_LIMIT=2 \\\n  -e ZOO_SERVERS='{list}' zookeeper"),
     ] {
         assert_eq!(apply(&text).0, apply(&with_defaults(CLEAN, &text)).0, "{text}");
@@ -195,11 +196,7 @@ fn groups_and_weights_are_applied_from_every_image() {
         confluent.to_owned(),
         format!("\u{feff}{}", confluent.replace('\n', " \t# 两个机房\r\n")),
         confluent.replace("1:2;3", "\"1:2; 3;\"").replace("2;1;0", "'${WEIGHTS:-2;1;0}'"),
-        confluent.replace(": 1:2;3", ": >-\n        1:2;\n        3"),
         confluent.replace("ZOOKEEPER", "- ZOOKEEPER").replace("S: ", "S="),
-        "env: {ZOOKEEPER_SERVERS: 'a:1:2;b:1:2;c:1:2', ZOOKEEPER_GROUPS: 1:2;3, \
-         ZOOKEEPER_WEIGHTS: 2;1;0}"
-            .into(),
         "docker run --env ZOOKEEPER_GROUPS=1:2\\;3 -eZOOKEEPER_WEIGHTS='2;1;0' \\\n  \
          --env=ZOOKEEPER_SERVERS=a:1:2\\;b:1:2\\;c:1:2 confluentinc/cp-zookeeper:7.4.0"
             .into(),
@@ -267,7 +264,6 @@ fn no_option_hides_the_ones_after_it() {
             compose(&[&format!("SERVER_JVMFLAGS: '{options}'")]),
             compose(&[&format!("- JAVA_TOOL_OPTIONS={options}")]),
             compose(&[&format!("- \"JVMFLAGS={options}\"")]),
-            compose(&["JVMFLAGS: >-", &format!("  {option}"), &format!("  {wanted}")]),
             format!("docker run -e JVMFLAGS=\"{options}\" -p 2181:2181 zookeeper:3.9"),
             format!("export JVMFLAGS=\"{options}\" # heap"),
         ] {
@@ -404,9 +400,6 @@ fn the_form_takes_sizes_and_speeds_with_their_units() {
 fn another_format_gives_its_settings_and_no_conclusion() {
     let (excerpt, _) = apply("initLimit=7\nsyncLimit=3\n");
     for text in [
-        "worker:\n  dataDir: /app\nzookeeper:\n  replicaCount: 5\n  initLimit: 7\n  syncLimit: 3\n",
-        "kind: ConfigMap\ndata:\n  zoo.cfg: |-\n    dataDir=/d\n    initLimit=7\n    syncLimit=3\n  \
-         start.sh: |\n    echo server.$i=zk-$i:2888:3888\n",
         "[worker]\ndataDir = \"/app\"\n[zookeeper]\nnodes = 5\ninitLimit = 7\nsyncLimit = 3\n",
         "zookeeper {\n  dataDir = /d\n  initLimit = 7\n  syncLimit = 3\n}\n",
     ] {
@@ -415,12 +408,7 @@ fn another_format_gives_its_settings_and_no_conclusion() {
 }
 
 #[test]
-fn a_whole_file_inside_another_format_is_applied_whole() {
-    let file = format!("{CLEAN}dataDir=/d\n");
-    let indented: String = file.lines().map(|line| format!("    {line}\n")).collect();
-    let (script, _) = apply(&format!("data:\n  zoo.cfg: |\n{indented}"));
-    assert_eq!(script, apply(&file).0);
-
+fn a_whole_file_without_servers_says_so() {
     let (_, notes) = apply("tickTime=500\ndataDir=/d\n");
     assert_eq!(notes, "zoo-cfg-no-servers");
 }

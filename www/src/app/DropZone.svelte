@@ -50,7 +50,9 @@
     cancel();
     controller = new AbortController();
     const { signal } = controller;
-    const timer = setTimeout(() => (opening = true), PROGRESS_DELAY_MS);
+    // The progress message would cover the question for the file's encoding.
+    const showProgress = () => (opening = !document.querySelector("dialog[open]"));
+    const timer = setTimeout(showProgress, PROGRESS_DELAY_MS);
     try {
       const { openRun } = await import("./open-file-or-paste");
       const opened = await openRun(lab, source, signal, others);

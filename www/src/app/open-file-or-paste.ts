@@ -1,5 +1,5 @@
 // Opens pasted text or a file. If that fails, the current run stays open.
-import { readInput, sizeError } from "../lab/editor/detect-format";
+import { isRun, readInput, sizeError } from "../lab/editor/detect-format";
 import type { EditorStart } from "../lab/editor/initial-content";
 import { loadMessages, t } from "../i18n/t.svelte";
 import type { LabWith } from "../engine/model/api";
@@ -45,7 +45,6 @@ export async function openRun(
     return false;
   }
   const content = typeof source === "string" ? source : await unwrapSavedPage(source);
-  const input = await readInput(lab, content);
   // A playlist's file begins with its title, which may look like a line of a script or a `zoo.cfg`.
   const address = await findAddress(content);
   if (signal.aborted) return false;
@@ -53,21 +52,22 @@ export async function openRun(
     window.location.hash = address;
     return false;
   }
-  if (("error" in input || input.kind === "zoo-cfg") && (await isLog(source))) {
+  if ((await isLog(source)) && !(await isRun(lab, content))) {
     openLogs([source, ...others]);
     return false;
   }
+  const input = await readInput(lab, content);
+  if (signal.aborted) return false;
   if ("error" in input) return refuse(input.error);
-  const { kind, text, notice } = input;
+  const { kind, text } = input;
   if (kind === "zoo-cfg") return { zooCfg: text };
   if (kind === "link") return (await lab.opener.openLink(text)) || refuse(t("input.damaged"));
   if (await lab.opener.openOwnScript(text)) {
-    if (notice) lab.refuse(notice);
     if (!lab.reducedMotion && !lab.exercise && !lab.ownStory) lab.player.play();
     return true;
   }
   const tooLarge = await sizeError(lab, text);
   if (tooLarge !== null || signal.aborted) return refuse(tooLarge ?? "");
   lab.dismiss();
-  return { script: text, notice };
+  return { script: text };
 }

@@ -3124,7 +3124,7 @@ exact: boolean, } | { "is": "identify", kind: TextKind, } | { "is": "words", wor
 /**
  * A change to a script. A `text` is the content of an input field, as typed.
  */
-export type Change = { "set": "servers", count: number, } | { "set": "up", sid: Sid, on: boolean, } | { "set": "observer", sid: Sid, on: boolean, } | { "set": "site", sid: Sid, name: string | null, } | { "set": "epoch", sid: Sid, text: string, } | { "set": "last-zxid", sid: Sid, text: string, } | { "set": "established", on: boolean, } | { "set": "clients", count: number, } | { "set": "setting", key: string, text: string, } | { "set": "site-name", name: string, text: string, } | { "set": "latency", from: string, to: string, text: string, } | { "set": "zoo-cfg", text: string, } | { "set": "skip-commands" } | { "set": "line", line: number, text: string, } | { "set": "move-up", line: number, };
+export type Change = { "set": "servers", count: number, } | { "set": "up", sid: Sid, on: boolean, } | { "set": "observer", sid: Sid, on: boolean, } | { "set": "site", sid: Sid, name: string | null, } | { "set": "epoch", sid: Sid, text: string, } | { "set": "last-zxid", sid: Sid, text: string, } | { "set": "established", on: boolean, } | { "set": "clients", count: number, } | { "set": "setting", key: string, text: string, } | { "set": "site-name", name: string, text: string, } | { "set": "latency", from: string, to: string, text: string, } | { "set": "zoo-cfg", text: string, } | { "set": "yaml", lines: Array<[number, string]>, has_sections: boolean, } | { "set": "skip-commands" } | { "set": "line", line: number, text: string, } | { "set": "move-up", line: number, };
 
 /**
  * A script and its analysis.

@@ -222,6 +222,6 @@ describe("reopening", () => {
     for (const suffix of [".", ").", "%E3%80%82"]) {
       expect(await new Lab(realPort()).opener.openLink(link + suffix)).toBe(true);
     }
-    expect(await readTextFile(linkToFile(link))).toEqual({ text: link, encoding: null });
+    expect(await readTextFile(linkToFile(link))).toEqual({ text: link });
   });
 });

@@ -2,15 +2,15 @@
 import { readFile } from "node:fs/promises";
 import { beforeAll, beforeEach, expect, test } from "vitest";
 
-import encodings from "../../../sim/tests/encodings.txt?raw";
 import { openRun } from "../../src/app/open-file-or-paste";
 import { editScript, runScript } from "../../src/lab/editor/simulator-requests";
 import { transcriptText } from "../../src/lab/export/transcript";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { ensembleSetup } from "../../src/engine/model/setups/presets";
 import { openOwnStory } from "../../src/course/story-player/own-story";
-import { linkToFile, readTextFile } from "../../src/engine/model/storage/run-file";
+import { linkToFile } from "../../src/engine/model/storage/run-file";
 import { defined } from "../support/defined";
+import { chooseEncodings } from "../support/encodings";
 import { loadCore, realPort } from "../support/real";
 
 let lab: Lab;
@@ -89,7 +89,7 @@ test.each(["crash 7", "run until role(1) == LEADING within 1ms", "fly 1"])(
     await exampleLink();
     const before = lab.cursor;
     const script = `zablab script 2\ngiven servers 3\n\nstart all # "all"\n${line}\n`;
-    expect(await open(script)).toEqual({ script, notice: "" });
+    expect(await open(script)).toEqual({ script });
     expect((await editScript(lab, script))?.diagnostics).toMatchObject([
       { line: 5, is_error: true },
     ]);
@@ -140,20 +140,17 @@ test("a script gives the same run however it was saved", async () => {
 test.each([
   ["Windows-1252", "größer é", "gr\xf6\xdfer \xe9"],
   ["GBK", "你好", "\xc4\xe3\xba\xc3"],
-])("%s is decoded and named", async (encoding, value, bytes) => {
+  ["Big5", "你好", "\xa7\x41\xa6\x6e"],
+])("a script in %s opens in the encoding that the user chooses", async (encoding, value, bytes) => {
+  const asked = chooseEncodings(encoding, null);
   const expected = await traceOf(scriptWith(value));
-  expect(await traceOf(Buffer.from(scriptWith(bytes), "latin1"))).toBe(expected);
-  expect(lab.problem?.message).toContain(`read as ${encoding}`);
-});
+  const saved = Buffer.from(scriptWith(bytes), "latin1");
+  expect(await traceOf(saved)).toBe(expected);
 
-test.each(encodings.split("\n").filter((line) => /^\w/.test(line)))(
-  "the encoding is guessed as in zablab-sim: %s",
-  async (line) => {
-    const [encoding, hex = "", ...words] = line.split(" ");
-    const read = await readTextFile(new Blob([Buffer.from(hex, "hex")]));
-    expect(read).toEqual({ encoding, text: words.join(" ") });
-  },
-);
+  expect(await open(file(saved))).toBe(false);
+  expect(lab.problem?.message).toContain("no encoding was chosen");
+  expect(asked).toEqual(["run", "run"]);
+});
 
 test("a zoo.cfg gives the same scenario however it was saved", async () => {
   const text = "tickTime=500\n# 心跳\nserver.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2:observer\n";

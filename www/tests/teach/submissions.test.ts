@@ -15,6 +15,7 @@ import { type Row, rowsOf } from "../../src/teach/marking/find-codes-in-rows";
 import { encodeHandIn } from "../../src/teach/playlist/hand-in-code";
 import { addressOf } from "../../src/teach/playlist/playlist-format";
 import { docxOf, xlsxOf, zipOf } from "../support/archives";
+import { chooseEncodings } from "../support/encodings";
 
 const codeOf = (student: string, name = ""): string =>
   encodeHandIn({
@@ -29,6 +30,7 @@ const [ADA, LI] = [codeOf("007", "Ada Lovelace"), codeOf("2023001", "李明")];
 /** The line length at which MIME wraps encoded text. */
 const MIME_LINE_LENGTH = 76;
 const LI_MING_IN_GBK = Buffer.from("c0eec3f7", "hex");
+const LI_MING_IN_BIG5 = Buffer.from("a7f5a9fa", "hex");
 /** The start of an OLE compound file, such as a binary .xls file. */
 const OLE_HEADER = Buffer.from("d0cf11e00000", "hex");
 /** The offset of the uncompressed size in an entry of a ZIP file's central directory. */
@@ -76,6 +78,26 @@ describe("pasted text", () => {
       [1, "read"],
       [6, "damaged"],
       [text.split("\n").length, "none"],
+    ]);
+  });
+
+  test.each([`"late`, `"late" or "ill`])(
+    "has separate rows after the stray quote in %s",
+    (note) => {
+      for (const name of ["李明", `李"明"`]) {
+        const rows = rowsOf(`007,${ADA},${note}\n2023001,${name},${LI}`);
+        expect(rows.map(({ line, findings }) => [line, findings.length])).toEqual([
+          [1, 1],
+          [2, 1],
+        ]);
+      }
+    },
+  );
+
+  test("does not take a quoted character for the delimiter", () => {
+    expect(rowsOf(`1,"a;b"\n2,"c\n;\td"`).map(({ cells }) => cells)).toEqual([
+      ["1", "a;b"],
+      ["2", "c ; d"],
     ]);
   });
 
@@ -184,14 +206,18 @@ describe("an export", () => {
     ]);
   });
 
-  test.each([LI_MING_IN_GBK, Buffer.from("李明")])(
-    "can have names in GBK or undeclared UTF-8",
-    async (name) => {
-      const encodeText = (text: string) => (text === "x" ? new Uint8Array(name) : undefined);
-      const zip = await zipOf({ x: LI, y: "" }, { useUnicodeFileNames: false, encodeText });
-      expect(await summarizeFile(zip)).toEqual(["y: none", "李明: read"]);
-    },
-  );
+  test.each([
+    ["李明", "GBK", LI_MING_IN_GBK],
+    ["李明", "Big5", LI_MING_IN_BIG5],
+    ["Müller", "CP437", Buffer.from("M\x81ller", "latin1")],
+    ["李明", null, Buffer.from("李明")],
+  ])("can have the name %s in %s, or else in undeclared UTF-8", async (name, encoding, bytes) => {
+    const asked = chooseEncodings(encoding);
+    const encodeText = (text: string) => new Uint8Array(Buffer.concat([bytes, Buffer.from(text)]));
+    const zip = await zipOf({ 1: "", 2: "" }, { useUnicodeFileNames: false, encodeText });
+    expect(await summarizeFile(zip)).toEqual([`${name}1: none`, `${name}2: none`]);
+    expect(asked).toEqual(encoding ? ["export.zip"] : []);
+  });
 
   test("in XLSX keeps its row numbers, and shows a copy although the text is stored once", async () => {
     const xlsx = await xlsxOf(
@@ -254,8 +280,46 @@ describe("an export", () => {
   });
 });
 
+describe("a file that is not Unicode", () => {
+  const listOf = (name: Buffer, file: string) =>
+    new File(["Id,Name\r\n2023001,", new Uint8Array(name), "\r\n"], file);
+  const handInOf = (file: string, ...codes: string[]) =>
+    new File([new Uint8Array(LI_MING_IN_GBK), codes.join("\r\n")], file);
+
+  test("has a question of its own if it is a class list", async () => {
+    const asked = chooseEncodings("GBK", "Big5");
+    const lists = [listOf(LI_MING_IN_GBK, "a.csv"), listOf(LI_MING_IN_BIG5, "b.csv")];
+    const { rows, notes } = await readSubmissions(lists);
+    expect(rows.map(({ cells }) => cells[1])).toEqual(["Name", "李明", "Name", "李明"]);
+    expect(asked).toEqual(["a.csv", "b.csv"]);
+    expect(notes).toEqual(["Read as GBK: a.csv.", "Read as Big5: b.csv."]);
+  });
+
+  test("needs no question for its code, and shares one with the other hand-ins", async () => {
+    const asked = chooseEncodings("GBK");
+    const { rows } = await readSubmissions([
+      handInOf("a.txt", ADA),
+      handInOf("b.txt", LI, LI),
+      handInOf("c.txt", ADA, ADA),
+    ]);
+    expect(rows.flatMap(({ findings }) => findings)).toHaveLength(5);
+    expect(asked).toEqual(["b.txt"]);
+  });
+
+  test("is left out if no encoding is chosen", async () => {
+    chooseEncodings(null);
+    const { rows, errors } = await readSubmissions([listOf(LI_MING_IN_BIG5, "a.csv")]);
+    expect([rows, errors]).toEqual([[], [expect.stringContaining("no encoding was chosen")]]);
+  });
+});
+
 describe("an archive", () => {
-  const REFUSED = { rows: [], markings: [], errors: [expect.stringContaining("256 MiB unpacked")] };
+  const REFUSED = {
+    rows: [],
+    markings: [],
+    notes: [],
+    errors: [expect.stringContaining("256 MiB unpacked")],
+  };
 
   /** Returns an archive of 1 MiB whose directory claims another size. */
   async function claiming(size: number): Promise<BlobPart> {

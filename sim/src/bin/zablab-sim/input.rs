@@ -5,6 +5,7 @@ use std::io::Read;
 use std::path::Path;
 
 use zablab_core::config::Revision;
+use zablab_core::text::pasted::split_lines;
 use zablab_sim::formats::input::{DecodedText, TextKind, decode_text, identify};
 use zablab_sim::formats::zlab;
 use zablab_sim::formats::zlab::RecordedRun;
@@ -12,6 +13,7 @@ use zablab_sim::runs::rerun;
 use zablab_sim::script;
 use zablab_sim::script::Script;
 use zablab_sim::script::ast::{Command, Given};
+use zablab_sim::script::split_comment;
 use zablab_sim::script::suggest::suggest_for;
 use zablab_sim::why::Source;
 
@@ -53,7 +55,10 @@ pub(crate) fn read(path: &Path) -> Result<Input, String> {
 
     let decoded = decode_text(&bytes).map_err(|error| error.to_string())?;
     match identify(&decoded.text) {
-        TextKind::Script => Ok(Input::Script(decoded)),
+        TextKind::Script => {
+            warn_about_encoding(path, &decoded);
+            Ok(Input::Script(decoded))
+        }
         TextKind::Link => recording(zlab::from_text(&decoded.text)),
         TextKind::Empty => Err("the file is empty, or has only comments".to_owned()),
         TextKind::ZooCfg => {
@@ -61,6 +66,21 @@ pub(crate) fn read(path: &Path) -> Result<Input, String> {
         }
         TextKind::Unknown => Err("not a script, a .zlab file or a link".to_owned()),
     }
+}
+
+/// Shows how a line that is not UTF-8 was read. A command matters more than a comment.
+fn warn_about_encoding(path: &Path, decoded: &DecodedText) {
+    let lines = split_lines(&decoded.text);
+    let legacy = decoded.legacy_lines.iter().map(|number| (number, lines[number - 1].trim()));
+    let Some((number, line)) = legacy.min_by_key(|(_, line)| split_comment(line).0.is_ascii())
+    else {
+        return;
+    };
+    eprint_line!(
+        "{}: warning: line {number} is not UTF-8, and was read as Windows-1252; if this is wrong, \
+         save the file as UTF-8:\n  {line}",
+        path.display()
+    );
 }
 
 /// Parses a script. An error suggests a correction if there is a likely one.

@@ -105,17 +105,13 @@ fn is_template(path: &Path) -> bool {
 
 fn run_script(path: &Path, decoded: &DecodedText, options: &Options) -> Result<String, String> {
     let text = &decoded.text;
-    match decoded.legacy_line {
-        // Writing the file back could change text whose encoding was only guessed.
-        Some(line) if options.rewrite => {
-            return Err(format!(
-                "line {line}: cannot rewrite text that is not UTF-8; save it as UTF-8"
-            ));
-        }
-        Some(line) => {
-            eprint_line!("{}: line {line} is not UTF-8; reading Windows-1252", path.display())
-        }
-        None => {}
+    // Writing the file back would garble text that is in another encoding than Windows-1252.
+    if options.rewrite
+        && let Some(line) = decoded.legacy_lines.first()
+    {
+        return Err(format!(
+            "line {line}: cannot rewrite text that is not UTF-8; save it as UTF-8"
+        ));
     }
     let script = input::parse_script(text)?;
     for (line, c) in lookalikes_in_paths(text) {

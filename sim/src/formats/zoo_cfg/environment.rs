@@ -1,30 +1,37 @@
-//! Reads the environment variables of the official, Bitnami and Confluent images from a Compose
-//! file, a Kubernetes manifest, an `.env` file or a `docker run` command.
+//! Reads the environment variables of the official, Bitnami and Confluent images from an `.env`
+//! file, a `docker run` command, or the scalars of a Compose file or a Kubernetes manifest.
 
 use zablab_core::text::pasted::{closing_quotes, normalize};
 
 use super::image::Image;
 use super::jvm_option::JvmOption;
 use super::variable::{Precedence, Variable};
-use super::{Line, PastedConfig, Remark, known_key, split_property};
+use super::{Line, PastedConfig, Remark, SourceLine, known_key, split_property};
 
 /// The most lines that the value of one variable spans.
 const VALUE_LINES_MAX: usize = 300;
 
+/// Returns whether a text mentions a variable of an image, in whatever syntax.
+pub(crate) fn names_variable(text: &str) -> bool {
+    text.split(|c| !is_name(c)).any(|word| Variable::from_name(word, None).is_some())
+}
+
 /// Returns the settings of the variables, and the names of those that the simulator does not use.
-/// `code` is `written` without markup and comments.
-pub(super) fn read(written: &[&str], code: &[&str]) -> PastedConfig {
-    let image = Image::detect(code);
+pub(super) fn read(source: &[SourceLine<'_>]) -> PastedConfig {
+    let code: Vec<&str> = source.iter().map(|line| line.code).collect();
+    let image = Image::detect(&code);
     let mut config = PastedConfig::default();
     let mut settings: Vec<(String, Vec<Line>)> = Vec::new();
     let mut is_in_value = vec![false; code.len()];
     let is_mounted = image == Some(Image::Official) && code.iter().any(|it| mounts_zoo_cfg(it));
 
-    for (index, line) in code.iter().enumerate() {
-        let line = normalize(line);
-        for (name, variable, around) in variables(&line, image) {
-            let (value, more_lines) = value(around, &written[index..], &code[index..]);
-            is_in_value[index..=index + more_lines].fill(true);
+    for (index, line) in source.iter().enumerate() {
+        let text = normalize(line.code);
+        for (name, variable, (before, rest)) in variables(&text, image) {
+            let more = continuation(&source[index..]);
+            is_in_value[index..=index + more.len()].fill(true);
+            let rest = more.iter().fold(rest.to_owned(), |rest, it| rest + " " + it.code);
+            let value = value(before, &normalize(&rest));
 
             if is_mounted && variable.is_written_to_file() {
                 add_once(&mut config.remarks, Remark::Mounted(name.to_owned()));
@@ -40,7 +47,7 @@ pub(super) fn read(written: &[&str], code: &[&str]) -> PastedConfig {
                 add_once(&mut config.remarks, remark);
             }
 
-            let lines = variable.to_lines(&value).into_iter().map(|it| (index as u32 + 1, it));
+            let lines = variable.to_lines(&value).into_iter().map(|it| (line.number, it));
             let lines: Vec<Line> = lines.collect();
             if variable.is_setting() || !lines.is_empty() {
                 set(&mut settings, name, lines, &mut config.remarks);
@@ -56,7 +63,7 @@ pub(super) fn read(written: &[&str], code: &[&str]) -> PastedConfig {
         ordered.extend(lines.into_iter().map(|line| (Precedence::of(&name, &line.1), line)));
     }
     let has_lines = is_mounted || !ordered.is_empty();
-    let file = if has_lines { embedded_file(written, code, &is_in_value) } else { Vec::new() };
+    let file = if has_lines { embedded_file(source, &is_in_value) } else { Vec::new() };
     let has_file = is_mounted || !file.is_empty();
     ordered.extend(file.into_iter().map(|line| (Precedence::File, line)));
     ordered.sort_by_key(|(precedence, _)| *precedence);
@@ -129,16 +136,16 @@ fn set(
 }
 
 /// Returns the lines of a `zoo.cfg` beside the variables, as in the `configs` of a Compose file.
-fn embedded_file(written: &[&str], code: &[&str], is_in_value: &[bool]) -> Vec<Line> {
+fn embedded_file(source: &[SourceLine<'_>], is_in_value: &[bool]) -> Vec<Line> {
     let mut lines = Vec::new();
-    for (index, line) in code.iter().enumerate() {
-        let line = normalize(line);
-        let Some((key, _)) = line.trim().split_once('=') else { continue };
+    for (line, is_in_value) in source.iter().zip(is_in_value) {
+        let text = normalize(line.code);
+        let Some((key, _)) = text.trim().split_once('=') else { continue };
 
-        let is_list_item = written[index].trim_start().starts_with('-');
+        let is_list_item = line.written.trim_start().starts_with('-');
         let is_key = key.contains(|c: char| c.is_ascii_lowercase()) && !key.trim().contains(' ');
-        if is_key && !is_list_item && !is_in_value[index] {
-            lines.push((index as u32 + 1, line));
+        if is_key && !is_list_item && !is_in_value {
+            lines.push((line.number, text));
         }
     }
 
@@ -154,7 +161,6 @@ fn variables(
     line: &str,
     image: Option<Image>,
 ) -> impl Iterator<Item = (&str, Variable, Around<'_>)> {
-    let is_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
     line.char_indices().filter_map(move |(at, _)| {
         let (before, rest) = line.split_at(at);
         let is_in_word = before.ends_with(is_name) && !before.ends_with(" -e");
@@ -169,71 +175,52 @@ fn variables(
     })
 }
 
+fn is_name(c: char) -> bool {
+    c.is_ascii_alphanumeric() || c == '_'
+}
+
+fn is_quote(c: char) -> bool {
+    closing_quotes(c).is_some()
+}
+
 /// Returns whether a name between these texts is given a value, or is passed on from the host.
 fn is_assignment(before: &str, rest: &str) -> bool {
-    let is_padding = |c: char| c.is_whitespace() || "\"'“”".contains(c);
-    let before = before.trim_end_matches(is_padding);
-    let rest = rest.trim_start_matches(is_padding);
-
-    let is_alone = before.is_empty() && rest.is_empty();
-    let has_keyword = ["name:", "-e", "--env", "--env="].iter().any(|it| before.ends_with(it));
-    is_alone || has_keyword || rest.starts_with(['=', ':'])
+    let rest = rest.trim_start_matches(|c| c == ' ' || is_quote(c));
+    let is_alone = before.chars().all(is_quote) && rest.is_empty();
+    is_alone || is_argument(before) || rest.starts_with(['=', ':'])
 }
 
-/// Returns the value that starts in `rest`, the end of the first line, and the number of further
-/// lines that it spans.
-fn value((before, rest): Around<'_>, written: &[&str], code: &[&str]) -> (String, usize) {
-    let column = |line: &str| line.len() - line.trim_start_matches([' ', '\t', '-']).len();
-    let indent = |line: &str| line.len() - line.trim_start().len();
-    let is_quote = |c: char| closing_quotes(c).is_some();
-    let quote_before = before.chars().last().filter(|c| is_quote(*c) && rest.starts_with('='));
-    let rest = rest.trim_start_matches(['"', '\'']).trim();
+fn is_argument(before: &str) -> bool {
+    let before = before.trim_end_matches(|c: char| c.is_whitespace() || is_quote(c));
+    ["-e", "--env", "--env="].iter().any(|it| before.ends_with(it))
+}
 
-    // YAML continues a value on lines that are indented further. Kubernetes has `value:` there.
-    let is_continuation = |(next, line): &(&&str, &&str)| match rest.chars().next() {
-        Some(':') => indent(next) > column(written[0]),
-        _ => {
-            indent(next) > indent(written[0])
-                && !next.trim_start().starts_with('-')
-                && !line.is_empty()
-        }
+/// Returns the lines on which a command continues the value in its first line.
+fn continuation<'a>(lines: &'a [SourceLine<'a>]) -> &'a [SourceLine<'a>] {
+    let indent = |line: &SourceLine<'_>| line.written.len() - line.written.trim_start().len();
+    let continues = |line: &&SourceLine<'_>| {
+        let is_option = line.written.trim_start().starts_with('-');
+        indent(line) > indent(&lines[0]) && !is_option && !line.code.is_empty()
     };
-
-    let more = written.iter().zip(code).skip(1).take(VALUE_LINES_MAX).take_while(is_continuation);
-    let more_lines = more.clone().count();
-    let text = more.fold(rest.to_owned(), |text, (_, line)| text + " " + &normalize(line));
-
-    let mut text = text.trim_start();
-    if rest.is_empty() {
-        text = text.strip_prefix("value").unwrap_or(text);
-    }
-    let text = text.strip_prefix(['=', ':']).unwrap_or_default();
-
-    let text = text.trim_start_matches([' ', '\t', '>', '|']);
-    let text = text.strip_prefix("- ").unwrap_or(text);
-    if let Some(empty) = text.strip_prefix("\"\"").or(text.strip_prefix("''"))
-        && !empty.starts_with(char::is_alphanumeric)
-    {
-        return (String::new(), more_lines);
-    }
-    (up_to_end(before, text.trim_start(), quote_before), more_lines)
+    let count = lines[1..].iter().take(VALUE_LINES_MAX).take_while(continues).count();
+    &lines[1..=count]
 }
 
-/// Returns the start of `text` that is the value, without quotes. `before` precedes the variable's
-/// name, and `quote_before` is the quote that encloses both the name and the value.
-fn up_to_end(before: &str, text: &str, quote_before: Option<char>) -> String {
+/// Returns the value of a variable, without quotes. `before` and `rest` surround its name.
+fn value(before: &str, rest: &str) -> String {
+    let text = rest.trim_start().strip_prefix(['=', ':']).unwrap_or_default();
     let text = text.replace("\\\"", "").replace('\\', " ");
-    let is_quote = |c: char| closing_quotes(c).is_some();
-    let opening = text.chars().next().filter(|c| is_quote(*c)).or(quote_before);
-    let text = text.trim_start_matches(|c| c == ' ' || is_quote(c));
+    let text = text.trim_start();
 
-    let is_argument = ["-e", "--env", "--env="].iter().any(|it| before.trim_end().ends_with(it));
-    let words: Vec<&str> = match opening.and_then(closing_quotes) {
+    // The quotes enclose either the value, or both the name and the value.
+    let opening = text.chars().next().filter(|c| is_quote(*c));
+    let text = text.strip_prefix(is_quote).unwrap_or(text);
+    let words: Vec<&str> = match opening.or(before.chars().last()).and_then(closing_quotes) {
         Some(closing) => text.split(|c| closing.contains(c)).take(1).collect(),
         // Other arguments of `docker run` follow.
-        None if is_argument => text.split(' ').take_while(|it| !is_docker_option(it)).collect(),
-        // Other entries of a YAML mapping or list follow.
-        None if before.contains(['{', '[']) => text.split(", ").take(1).collect(),
+        None if is_argument(before) => {
+            text.split(' ').take_while(|it| !is_docker_option(it)).collect()
+        }
         None => vec![text],
     };
     words.join(" ").replace(is_quote, "").split_whitespace().collect::<Vec<_>>().join(" ")

@@ -177,7 +177,7 @@ impl Variable {
         }
         // The name of an image may follow the value.
         let is_line = |word: &&str| word.contains(['=', '$']) || is_used(word);
-        arguments(value).filter(is_line).collect()
+        value.split(' ').filter(is_line).collect()
     }
 }
 
@@ -186,7 +186,7 @@ fn is_used(line: &str) -> bool {
 }
 
 fn options(value: &str) -> impl Iterator<Item = JvmOption<'_>> {
-    arguments(value).filter_map(JvmOption::parse)
+    value.split(' ').filter_map(JvmOption::parse)
 }
 
 /// Returns whether a variable's name, in upper case and without its prefix, suggests a setting.
@@ -198,15 +198,9 @@ fn resembles_setting(name: &str) -> bool {
         || KEYS.iter().any(|(key, _)| letters(key) == letters(name))
 }
 
-/// Splits a value at spaces, and drops the punctuation of a YAML mapping or list in one line.
-fn arguments(value: &str) -> impl Iterator<Item = &str> {
-    let value = if value.contains(['{', '[']) { value } else { value.trim_end_matches(['}', ']']) };
-    value.split(' ').map(|word| word.trim_end_matches(',')).filter(|word| !word.is_empty())
-}
-
 /// Splits a value at spaces and commas.
 fn words(value: &str) -> impl Iterator<Item = &str> {
-    arguments(value).flat_map(|it| it.split(',')).filter(|word| !word.is_empty())
+    value.split([' ', ',']).filter(|word| !word.is_empty())
 }
 
 /// Replaces `${NAME:-default}` and `${NAME-default}` with the default, as Compose does if `NAME` is

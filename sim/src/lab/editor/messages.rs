@@ -92,6 +92,9 @@ pub enum Change {
     Latency { from: String, to: String, text: String },
     /// Applies the content of a `zoo.cfg`.
     ZooCfg { text: String },
+    /// Applies a YAML document that the page has parsed. Each scalar is one line, such as
+    /// `KEY: VALUE`, and has the number of the line in which it is written.
+    Yaml { lines: Vec<(u32, String)>, has_sections: bool },
     /// Turns the commands that follow the startup into comments.
     SkipCommands,
     /// Replaces a line (1-based).

@@ -7,17 +7,28 @@ use super::document::Document;
 use super::hierarchy::write_lines;
 use super::messages::{Issue, IssueCode, SetupKind, ZooCfgReport};
 use super::{setup, table};
-use crate::formats::zoo_cfg::{KEYS, PastedConfig, Remark};
+use crate::formats::zoo_cfg::{KEYS, Line, PastedConfig, Remark};
 use crate::script::parsing::parse::parse_line;
 use crate::script::syntax::ast::Given;
 use crate::script::{DURATION_MAX_US, SERVERS_MAX, Version};
 
+pub(super) fn apply_text(document: &mut Document, text: &str) -> Result<ZooCfgReport, Issue> {
+    check_size(text)?;
+    apply(document, PastedConfig::read(text))
+}
+
+pub(super) fn apply_yaml(
+    document: &mut Document,
+    lines: &[Line],
+    has_sections: bool,
+) -> Result<ZooCfgReport, Issue> {
+    check_size(&lines.iter().map(|(_, line)| line.as_str()).collect::<String>())?;
+    apply(document, PastedConfig::read_yaml(lines, has_sections))
+}
+
 /// Applies the servers and settings of a file. A whole `zoo.cfg` also resets the settings that it
 /// omits. An excerpt changes only the keys that it has.
-pub(super) fn apply(document: &mut Document, text: &str) -> Result<ZooCfgReport, Issue> {
-    check_size(text)?;
-
-    let mut pasted = PastedConfig::read(text);
+fn apply(document: &mut Document, mut pasted: PastedConfig) -> Result<ZooCfgReport, Issue> {
     let mut notes: Vec<Issue> = pasted.remarks.iter().map(describe_remark).collect();
     if pasted.is_foreign {
         notes.push(IssueCode::ZooCfgForeign.with(&[]));

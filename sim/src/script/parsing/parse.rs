@@ -161,7 +161,7 @@ pub(crate) fn parse_line(text: &str) -> Result<Command, SyntaxError> {
 }
 
 /// Splits a line into its command and its comment, which includes the `#` or `//`.
-pub(crate) fn split_comment(text: &str) -> (&str, &str) {
+pub fn split_comment(text: &str) -> (&str, &str) {
     let column = tokenize(1, text).map_or(u32::MAX, |tokens| tokens.end_column());
     let end = text.char_indices().nth(column as usize - 1).map(|(at, _)| at);
     text.split_at(end.filter(|at| starts_comment(&text[*at..])).unwrap_or(text.len()))

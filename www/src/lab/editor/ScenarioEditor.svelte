@@ -70,9 +70,9 @@
     void open(start);
   });
 
-  async function open({ script, zooCfg, blank, notice: message = "" }: EditorStart): Promise<void> {
+  async function open({ script, zooCfg, blank }: EditorStart): Promise<void> {
     const own = script === undefined && !zooCfg && !blank ? ownDraft() : undefined;
-    [notice, replaced, unedited, isRestored] = [message, null, null, own !== undefined];
+    [notice, replaced, unedited, isRestored] = ["", null, null, own !== undefined];
     if (own) {
       await draft.restore(own.script, own.zooCfg);
       unedited = "";
@@ -223,7 +223,6 @@
     if (tooLarge) return refuse(tooLarge);
     [replaced, notice] = [null, ""];
     await (input.kind === "script" ? replaceScript(input.text) : applyZooCfg(input.text));
-    notice = input.notice || notice;
   }
 
   function onkeydown(event: KeyboardEvent): void {

@@ -27,7 +27,7 @@
   spellcheck="false"
   autocapitalize="off"
   placeholder={PLACEHOLDER}
-  aria-invalid={result !== null && "code" in result}
+  aria-invalid={result !== null && "error" in result}
   aria-describedby="{id}-result"
   bind:value={() => draft.zooCfg, (text) => draft.typeZooCfg(text)}
   onchange={() => draft.check()}
@@ -35,8 +35,8 @@
 <div id="{id}-result" role="status">
   {#if !result}
     <p class="muted">{t("zooCfg.hint")}</p>
-  {:else if "code" in result}
-    <p class="text-danger"><Icon name="error" size={16} />{issueText(result)}</p>
+  {:else if "error" in result}
+    <p class="text-danger"><Icon name="error" size={16} />{result.error}</p>
   {:else}
     {const servers = $derived(
       result.servers > 0 ? [t("title.ensemble", { count: result.servers })] : [],

@@ -2,23 +2,39 @@
 import { t } from "../../i18n/t.svelte";
 import type { LabWith } from "../../engine/model/api";
 import { FILE_SIZE_MAX, readTextFile } from "../../engine/model/storage/run-file";
+import { chooseEncoding, legacyText } from "../../ui/choose-encoding";
 import { editScript, identify } from "./simulator-requests";
 import { issueText } from "./error-messages";
 
-/** `notice` says which legacy encoding was assumed. `error` is ready to show. */
-export type Input =
-  | { kind: "link" | "script" | "zoo-cfg"; text: string; notice: string }
-  | { error: string };
+/** `error` is ready to show. */
+export type Input = { kind: "link" | "script" | "zoo-cfg"; text: string } | { error: string };
 
-export async function readInput(lab: LabWith<"queries">, source: string | Blob): Promise<Input> {
+export async function readInput(lab: LabWith<"queries">, source: string | File): Promise<Input> {
   const isText = typeof source === "string";
-  const file = isText ? { text: source, encoding: null } : await readTextFile(source);
-  if ("error" in file) return { error: t(`input.${file.error}`, { max: FILE_SIZE_MAX / 2 ** 20 }) };
-  const { text, encoding } = file;
-  const kind = (await identify(lab, text)) ?? "unknown";
+  const file = isText ? { text: source } : await readChosenText(source);
+  if ("error" in file) return file;
+  const kind = (await identify(lab, file.text)) ?? "unknown";
   if (kind === "empty" || kind === "unknown")
     return { error: t(isText ? "input.no-link" : `input.${kind}`) };
-  return { kind, text, notice: encoding ? t("input.encoding", { encoding }) : "" };
+  return { kind, text: file.text };
+}
+
+/** Reads a text file, and asks for its encoding unless it is Unicode. `error` is ready to show. */
+export async function readChosenText(file: File): Promise<{ text: string } | { error: string }> {
+  const read = await readTextFile(file);
+  if ("error" in read) return { error: t(`input.${read.error}`, { max: FILE_SIZE_MAX / 2 ** 20 }) };
+  if (!read.legacyBytes) return read;
+
+  const legacy = legacyText(read.legacyBytes);
+  const encoding = await chooseEncoding(file.name, legacy);
+  return encoding ? { text: legacy.read(encoding) } : { error: t("input.no-encoding") };
+}
+
+/** Returns true for a link or a script, in any encoding. */
+export async function isRun(lab: LabWith<"queries">, source: string | File): Promise<boolean> {
+  const file = typeof source === "string" ? { text: source } : await readTextFile(source);
+  const kind = "text" in file && (await identify(lab, file.text));
+  return kind === "link" || kind === "script";
 }
 
 /** Returns the error message if a script is too large even for the editor. */

@@ -9,7 +9,10 @@ import type {
   ZooCfgReport,
 } from "../../engine/types";
 import type { LabWith } from "../../engine/model/api";
+import { t } from "../../i18n/t.svelte";
+import { SCRIPT_LENGTH_MAX } from "../../ui/paste-limit";
 import { formValuesOf, settingLines, type Settings } from "../exercise/script-lines";
+import { issueText } from "./error-messages";
 import { editScript } from "./simulator-requests";
 
 /** Typed text is checked after a pause of this length. */
@@ -26,7 +29,7 @@ export class Draft {
   scenario = $state.raw<Scenario | null>(null);
   /** The text in the `zoo.cfg` field, and the result of applying it. */
   zooCfg = $state("");
-  zooCfgResult = $state.raw<ZooCfgReport | Issue | null>(null);
+  zooCfgResult = $state.raw<ZooCfgReport | { error: string } | null>(null);
 
   readonly #lab: LabWith<"queries">;
   /** What was typed into the exercise's form. The script gets it later, and it may be invalid. */
@@ -108,11 +111,14 @@ export class Draft {
     const text = this.zooCfg;
     if (text === this.#appliedZooCfg) return void (await this.#request(null));
     this.#appliedZooCfg = text;
-    const resolved = text.includes("&") ? await resolveAliases(text) : text;
+    const change = text.trim() === "" ? null : await importOf(text);
     if (text !== this.#appliedZooCfg) return;
-    const change = { set: "zoo-cfg", text: resolved } as const;
-    const result = await this.#request(text.trim() === "" ? null : change);
-    this.zooCfgResult = text.trim() === "" ? null : (result?.rejected ?? result?.zoo_cfg ?? null);
+    if (change && "error" in change) {
+      this.zooCfgResult = change;
+      return void (await this.#request(null));
+    }
+    const { rejected, zoo_cfg = null } = (await this.#request(change)) ?? {};
+    this.zooCfgResult = rejected ? { error: issueText(rejected) } : zoo_cfg;
   }
 
   /** Applies the text of a field, unless it is rejected or the user has to choose its reading. */
@@ -181,6 +187,18 @@ export class Draft {
   }
 }
 
-/** Without the parser, the import reports an alias as an invalid value. */
-const resolveAliases = (text: string): Promise<string> =>
-  import("./yaml-aliases").then(({ withoutAliases }) => withoutAliases(text)).catch(() => text);
+/** A plain `zoo.cfg` has no mapping or list, and needs no download of the YAML parser. */
+async function importOf(text: string): Promise<Change | { error: string }> {
+  const plain = { set: "zoo-cfg", text } as const;
+  // The simulator rejects a text that is too long.
+  if (text.length > SCRIPT_LENGTH_MAX || !/[:-][\s"]/.test(text)) return plain;
+  const parser = await import("./yaml-lines").catch(() => null);
+  if (!parser) return { error: t("lazy.failed") };
+  try {
+    return parser.yamlChange(text) ?? plain;
+  } catch (error) {
+    // An excerpt of the text follows the parser's message.
+    const reason = (error as Error).message.replace(/:\n[^]*/, "");
+    return { error: t("zooCfg.invalidYaml", { reason }) };
+  }
+}

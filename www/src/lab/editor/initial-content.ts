@@ -5,6 +5,4 @@ export type EditorStart = {
   zooCfg?: string;
   /** Starts a new scenario. */
   blank?: boolean;
-  /** A translated message about where the text came from. */
-  notice?: string;
 };

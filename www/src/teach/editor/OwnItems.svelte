@@ -6,10 +6,10 @@
   import { shorten } from "../../engine/model/shorten";
   import { spareCore } from "../../engine/model/reruns/spare-simulator";
   import { storedRun } from "../../engine/model/storage/restore-after-reload.svelte";
+  import { readChosenText } from "../../lab/editor/detect-format";
   import { sweepIn, withSweep } from "../../lab/what-if/sweep-query";
   import { storyMinutes } from "../playlist/estimate-duration";
   import FileButton from "../playlist/FileButton.svelte";
-  import { readFiles } from "../playlist/read-paste-or-file";
   import { type Item, PLAYLIST_SIZE_MAX, TITLE_MAX } from "../playlist/playlist-format";
 
   let { onadd, onbuild }: { onadd: (item: Item) => void; onbuild: () => void } = $props();
@@ -51,10 +51,11 @@
     }
   }
 
-  async function addFiles(files: File[]): Promise<void> {
-    const { text, errors } = await readFiles(files.slice(0, 1));
-    if (errors.length > 0) error = errors.join(" ");
-    else await addRun(text);
+  async function addFiles([file]: File[]): Promise<void> {
+    if (!file) return;
+    const read = await readChosenText(file);
+    if ("error" in read) error = t("input.failed", { name: file.name, reason: read.error });
+    else await addRun(read.text);
   }
 </script>
 

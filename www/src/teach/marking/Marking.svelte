@@ -43,7 +43,7 @@
     ) ?? [],
   );
   let errors = $state.raw<readonly string[]>([]);
-  let hasRestored = $state(false);
+  let notes = $state.raw<readonly string[]>([]);
   let reading = $state(0);
   let field = $state<HTMLElement>();
 
@@ -87,14 +87,15 @@
     reading += 1;
     const read = await readSubmissions(files).finally(() => (reading -= 1));
     for (const marking of read.markings) restoreMarking(marking);
-    hasRestored = read.markings.length > 0;
+    const hasRestored = read.markings.length > 0;
+    notes = hasRestored ? [t("mark.file.restored"), ...read.notes] : read.notes;
     const added = hasRestored ? read.rows : withDistinctNames(fileRows, read.rows);
     setFileRows(appendRows(fileRows, added), read.errors);
   }
 
   function removeFiles(): void {
     setFileRows([]);
-    hasRestored = false;
+    notes = [];
     field?.focus();
   }
 
@@ -135,7 +136,7 @@
           {/if}
           {#if reading > 0}<span role="status">{t("mark.reading")}</span>{/if}
         </div>
-        {#if hasRestored}<p role="status">{t("mark.file.restored")}</p>{/if}
+        {#each notes as note (note)}<p role="status">{note}</p>{/each}
         <p class="muted">{t("mark.cheating")}</p>
         {#each errors as error, index (index)}<p class="text-danger" role="alert">{error}</p>{/each}
         {#if

@@ -1,8 +1,10 @@
 // Reads the rows of the files that a teacher adds: text, tables, documents and archives of them.
-import { readTextFile } from "../../engine/model/storage/run-file";
+import { type FileText, readTextFile } from "../../engine/model/storage/run-file";
 import { groupBy } from "../../engine/model/group-by";
 import { unwrapSavedPage } from "../../engine/model/storage/saved-page";
 import { t } from "../../i18n/t.svelte";
+import { type LegacyText, legacyText } from "../../ui/choose-encoding";
+import { EncodingChoices, NoEncodingError } from "./encoding-choices";
 import {
   SizeBudget,
   DEPTH_MAX,
@@ -21,7 +23,7 @@ import { appendRows, claimsOf, type Finding, type Row, rowsOf } from "./find-cod
 import type { Member } from "./zip";
 
 /** The rows of one file or worksheet. Unless it lists a class, they become a single row. */
-type Content = { path: string; rows: Row[]; isList: boolean; encoding?: string | null };
+type Content = { path: string; rows: Row[]; isList: boolean };
 
 const TABLE = /\.(csv|tsv|xlsx?|ods)$/i;
 const TEXT = /\.(csv|tsv|txt|md|html?)$/i;
@@ -65,10 +67,30 @@ function contentOf(path: string, text: string, isTable: boolean, budget: SizeBud
   ];
 }
 
+/** Asks for an encoding only if the text may be a class list. Codes are the same in all of them. */
+async function textOf(
+  path: string,
+  { text, legacyBytes }: FileText,
+  encodings: EncodingChoices,
+): Promise<string> {
+  if (!legacyBytes) return text;
+  const isTable = TABLE.test(path);
+  const [{ rows = [], isList = false } = {}] = contentOf(path, text, isTable, new SizeBudget());
+  // A list may be unrecognizable until its headings are decoded.
+  const mayBeList = isList || (rows.length === 0 && (isTable || !path.includes("/")));
+  if (!mayBeList) return text;
+
+  // The teacher's lists may come from different programs. The students' files share one question.
+  const students = new Set(rows.flatMap(claimsOf).map(({ id, name }) => id || name));
+  const isClassList = isList && students.size !== 1 && path.split("/").length <= 2;
+  return encodings.decode(isClassList ? path : "/texts", path, legacyText(legacyBytes));
+}
+
 async function readArchive(
   path: string,
   archive: Blob,
   budget: SizeBudget,
+  encodings: EncodingChoices,
   depth: number,
 ): Promise<Content[]> {
   if (depth > DEPTH_MAX) throw new LimitError();
@@ -79,7 +101,8 @@ async function readArchive(
   ]);
 
   const members: Member[] = [];
-  for await (const member of membersOf(archive)) {
+  const decodeName = (name: LegacyText) => encodings.decode("/names", path, name);
+  for await (const member of membersOf(archive, decodeName)) {
     budget.spend(1, 0);
     if (!SYSTEM_FILE.test(member.name)) members.push(member);
   }
@@ -96,7 +119,7 @@ async function readArchive(
   for (const [index, { name, read }] of sorted.entries()) {
     // Of the folders, only an empty one is a row: its student has submitted nothing.
     if (name.endsWith("/") && sorted[index + 1]?.name.startsWith(name)) continue;
-    contents.push(...(await readFile(`${path}/${name}`, read, budget, depth)));
+    contents.push(...(await readFile(`${path}/${name}`, read, budget, encodings, depth)));
   }
 
   return contents.length > 0 ? contents : [{ path, rows: [], isList: false }];
@@ -106,6 +129,7 @@ async function readFile(
   path: string,
   read: () => Blob | Promise<Blob>,
   budget: SizeBudget,
+  encodings: EncodingChoices,
   depth: number,
 ): Promise<Content[]> {
   if (UNSUPPORTED.test(path)) return failed(path, "unsupported");
@@ -113,14 +137,12 @@ async function readFile(
     const blob = await read();
     const magic = await blob.slice(0, 4).text();
     if (["PK\x03\x04", "PK\x05\x06"].includes(magic))
-      return await readArchive(path, blob, budget, depth + 1);
+      return await readArchive(path, blob, budget, encodings, depth + 1);
     const page = /\.html?$/i.test(path) ? await unwrapSavedPage(new File([blob], path)) : blob;
     const file = await readTextFile(page, TEXT_SIZE_MAX);
     if ("text" in file && isMarkingFile(file.text)) return failed(path, "nestedMarking");
-    if ("text" in file) {
-      const contents = contentOf(path, file.text, TABLE.test(path), budget);
-      return contents.map((content) => ({ ...content, encoding: file.encoding }));
-    }
+    if ("text" in file)
+      return contentOf(path, await textOf(path, file, encodings), TABLE.test(path), budget);
     const errors = {
       "too-large": "tooLarge",
       binary: TEXT.test(path) ? "binary" : "unsupported",
@@ -128,7 +150,7 @@ async function readFile(
     } as const;
     return failed(path, errors[file.error]);
   } catch (error) {
-    if (error instanceof LimitError) throw error;
+    if (error instanceof LimitError || error instanceof NoEncodingError) throw error;
     return failed(path, "unreadable");
   }
 }
@@ -144,7 +166,8 @@ async function readMarking(file: File): Promise<ReturnType<typeof parseMarking> 
 /** Every file gives at least one row, or an error. The rows include those of the `markings`. */
 export async function readSubmissions(
   files: readonly File[],
-): Promise<{ rows: Row[]; markings: SavedMarking[]; errors: string[] }> {
+): Promise<{ rows: Row[]; markings: SavedMarking[]; errors: string[]; notes: string[] }> {
+  const encodings = new EncodingChoices();
   const markings: SavedMarking[] = [];
   const contents: Content[] = [];
   const errors: string[] = [];
@@ -155,16 +178,16 @@ export async function readSubmissions(
       const marking = await readMarking(file);
       if (typeof marking === "string") errors.push(t(`mark.file.${marking}`, { name }));
       else if (marking) markings.push(marking);
-      else contents.push(...(await readFile(name, () => file, new SizeBudget(), 0)));
-    } catch {
+      else contents.push(...(await readFile(name, () => file, new SizeBudget(), encodings, 0)));
+    } catch (error) {
       const sizes = { size: UNPACKED_SIZE_MAX / MIB, text: TEXT_SIZE_MAX / MIB };
-      errors.push(t("rows.refused", { name, ...sizes, entries: ENTRIES_MAX, depth: DEPTH_MAX }));
+      errors.push(
+        error instanceof NoEncodingError
+          ? t("input.failed", { name, reason: t("input.no-encoding") })
+          : t("rows.refused", { name, ...sizes, entries: ENTRIES_MAX, depth: DEPTH_MAX }),
+      );
     }
   }
-
-  // The names in a class list go into the downloads, so a guess must not pass unnoticed.
-  for (const { path, isList, encoding } of contents)
-    if (isList && encoding) errors.push(`${path}: ${t("input.encoding", { encoding })}`);
 
   // Each archive or folder has a structure of its own, whatever was added together with it.
   const rows = [...groupBy(contents, ({ path }) => path.split("/")[0] ?? "").values()].flatMap(
@@ -185,5 +208,5 @@ export async function readSubmissions(
     },
   );
   const saved = markings.map((marking) => marking.rows);
-  return { rows: [...saved, rows].reduce(appendRows), markings, errors };
+  return { rows: [...saved, rows].reduce(appendRows), markings, errors, notes: encodings.notes };
 }

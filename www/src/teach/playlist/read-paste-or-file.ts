@@ -7,7 +7,7 @@ import { addressOf, findPlaylists } from "./playlist-format";
 export const tooLarge = (): string =>
   t("playlist.input.too-large", { max: FILE_SIZE_MAX / 2 ** 20 });
 
-/** Returns the text of the readable files, and a message for each other one. */
+/** Returns the text of the readable files, for finding their links, and a message for each other one. */
 export async function readFiles(
   files: readonly File[],
 ): Promise<{ text: string; errors: string[] }> {

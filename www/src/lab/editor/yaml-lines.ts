@@ -1,0 +1,87 @@
+// Parses a Compose file, a Kubernetes manifest or Helm values into the lines that the simulator imports.
+import { type Document, LineCounter, parseAllDocuments, visit } from "yaml";
+
+import type { Change } from "../../engine/types";
+
+type Line = [number: number, text: string];
+/** A scalar, and the line on which it begins. */
+type Text = { line: number; text: string; isLiteral: boolean };
+type Value = Text | Value[] | Map<unknown, Value> | null;
+
+/** A line that cannot be YAML: one of a `zoo.cfg` beside it, a shell's prompt, or a code fence. */
+const OTHER_LINE = /^(?![\s#"'{}\]-]|\[(\W|$)|[^\s=]+\s*:(\s|$))./;
+/** A text with such a key is meant to be YAML. */
+const NESTED_KEY = /^[ \t-]+[a-z][\w.-]*:(\s|$)/m;
+const VARIABLE = /^[A-Z_]{3}\w*(=|$)/;
+/** The services of a large Compose file use an anchor inside another anchor this often. */
+const ALIASES_MAX = 2000;
+/** Aliases can multiply the size of a document, or make it endless. */
+const LINES_MAX = 50_000;
+
+/** Returns null for a text that is not YAML. Throws the parser's error if it is invalid YAML. */
+export function yamlChange(pasted: string): Change | null {
+  const written = pasted.replace(/[\u00a0\u3000]/g, " ").split(/\r\n?|\n/);
+  const yaml = written.map((line) => (OTHER_LINE.test(line) ? "" : line)).join("\n");
+  const lineCounter = new LineCounter();
+  const documents = parseAllDocuments(yaml, { lineCounter, merge: true });
+  const [error] = documents.flatMap(({ errors }) => errors);
+  if (error && NESTED_KEY.test(yaml)) throw error;
+  if (error) return null;
+
+  const values = documents.map((document) => valueOf(document, lineCounter));
+  if (!values.some(isCollection)) return null;
+  const lines: Line[] = [];
+  addLines(lines, "", values);
+  for (const [at, line] of written.entries()) if (OTHER_LINE.test(line)) lines.push([at + 1, line]);
+
+  const children = values.filter(isCollection).flatMap((value) => [...value.values()]);
+  const hasSections = children.some((child) => isCollection(child) || child?.isLiteral);
+  return { set: "yaml", lines, has_sections: hasSections };
+}
+
+const isCollection = (value: Value | undefined) => value instanceof Map || Array.isArray(value);
+
+/** Resolves aliases and merge keys. */
+function valueOf(document: Document, lineCounter: LineCounter): Value {
+  visit(document, {
+    Scalar(role, node) {
+      if (role === "key") return;
+      const { line } = lineCounter.linePos(node.range?.[0] ?? 0);
+      const text = node.value === null ? "" : (node.source ?? "");
+      node.value = { line, text, isLiteral: node.type === "BLOCK_LITERAL" } satisfies Text;
+    },
+  });
+  return document.toJS({ mapAsMap: true, maxAliasCount: ALIASES_MAX }) as Value;
+}
+
+/** `key` is empty for an item of a list. */
+function addLines(lines: Line[], key: string, value: Value): void {
+  if (lines.length > LINES_MAX) throw new RangeError(`more than ${LINES_MAX} values`);
+  if (value !== null && !isCollection(value)) return addText(lines, key, value);
+  // The simulator names a variable whose value is missing, or is a template's `{{ … }}`.
+  if (VARIABLE.test(key)) lines.push([0, `${key}:`]);
+  if (Array.isArray(value)) for (const item of value) addLines(lines, "", item);
+  if (!(value instanceof Map)) return;
+
+  // Kubernetes writes a variable as a `name` and a `value`.
+  const name = value.get("name");
+  if (name && !isCollection(name) && (value.has("value") || value.has("valueFrom")))
+    return addLines(lines, name.text, value.get("value") ?? null);
+  for (const [child, content] of value) {
+    // The extension fields of a Compose file count only where a service uses them.
+    const isExtension = value.has("services") && String(child).startsWith("x-");
+    if (!isExtension) addLines(lines, String(child), content);
+  }
+}
+
+function addText(lines: Line[], key: string, { line, text, isLiteral }: Text): void {
+  // An embedded file, such as the `zoo.cfg` of a ConfigMap, keeps its lines.
+  const isFile = text.trim().includes("\n") || (key !== "" && text.includes("="));
+  if (isFile && !VARIABLE.test(key || text)) {
+    for (const [at, part] of text.split("\n").entries())
+      lines.push([isLiteral ? line + 1 + at : line, part]);
+  } else {
+    const words = text.replace(/(^|\s)#.*/g, "").replace(/\s+/g, " ");
+    lines.push([line, key ? `${key}: ${words}` : `- ${words}`]);
+  }
+}
