@@ -134,7 +134,9 @@ impl Evidence<'_> {
         let enabler = &self.plan.candidates[index];
         let mut places = Vec::new();
         let mut unexplained = enabler.targets.hosts.clone();
-        for (place, cause) in causes.iter().enumerate().filter(|(_, it)| !it.parts.is_empty()) {
+        let may_depend =
+            |(_, it): &(_, &Cause)| !it.parts.is_empty() && self.accounts_for(it, index);
+        for (place, cause) in causes.iter().enumerate().filter(may_depend) {
             let other = self.joined(&cause.parts);
             if self.needs_hold(&other, enabler) {
                 return vec![place];
@@ -148,6 +150,13 @@ impl Evidence<'_> {
             }
         }
         if unexplained.is_empty() { places } else { Vec::new() }
+    }
+
+    /// Returns true if leaving out a cause helps about as much as leaving out its enabler. Otherwise
+    /// the enabler does harm of its own.
+    fn accounts_for(&self, cause: &Cause, enabler: usize) -> bool {
+        let readings = self.reading_without(&[enabler]).zip(self.reading_without(&cause.parts));
+        readings.is_some_and(|(enabler, cause)| !enabler.is_much_less_than(cause))
     }
 
     /// A hold keeps a message in flight until it is dropped.

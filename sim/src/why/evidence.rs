@@ -22,6 +22,10 @@ impl Evidence<'_> {
         self.outcomes.get(&union(omitted, &self.findings.always_omitted))
     }
 
+    pub(super) fn reading_without(&self, omitted: &[usize]) -> Option<&Reading> {
+        self.outcome_without(omitted)?.reading()
+    }
+
     pub(super) fn joined(&self, parts: &[usize]) -> Candidate {
         let mut joined = self.plan.candidates[parts[0]].clone();
         for part in parts[1..].iter().map(|index| &self.plan.candidates[*index]) {

@@ -122,8 +122,7 @@ impl Evidence<'_> {
             causes.iter().all(|it| it.index != *index) && !self.is_initial_start(*index)
         });
         let (remedies, minor): (Set, Set) = findings.irrelevant.iter().partition(|index| {
-            let rerun = self.outcome_without(&[**index]).and_then(|it| it.reading());
-            rerun.is_some_and(|it| self.original.is_much_less_than(it))
+            self.reading_without(&[**index]).is_some_and(|it| self.original.is_much_less_than(it))
         });
         let unknown = union(&findings.unfollowed, &findings.unexamined);
         for (set, group) in [
@@ -154,8 +153,7 @@ impl Evidence<'_> {
 
     /// `count` is the number of causes that the candidates make up.
     fn compare(&self, omitted: &[usize], count: usize) -> Option<Comparison> {
-        let rerun = self.outcome_without(omitted)?.reading()?;
-        Some(Comparison::new(rerun, self.original, count))
+        Some(Comparison::new(self.reading_without(omitted)?, self.original, count))
     }
 
     /// Servers that never start have no ending, but that does not make their start a reason for

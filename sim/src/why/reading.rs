@@ -125,8 +125,7 @@ impl Reading {
                 Amount::Count(frames.every_harm(&world).iter().filter(is_counted).count())
             }
         };
-        let has_size = world.config().data_size().is_some();
-        Reading { amount, at: now, departures: world.history().departures.behind_outcome(has_size) }
+        Reading { amount, at: now, departures: departures_in(world) }
     }
 
     /// Returns true if a longer run could have another result. A count can only become the
@@ -274,6 +273,11 @@ impl Comparison {
     pub fn until(&self) -> MonoTime {
         self.until
     }
+}
+
+/// Returns the rules of Zablab's own for which a rerun is marked.
+pub(super) fn departures_in(world: &World) -> Vec<Departure> {
+    world.history().departures.behind_outcome(world.config().data_size().is_some())
 }
 
 /// Describes a world as the lab would. With `checks_end`, that is a copy on which the run is over.

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::{START, ending_text, explain_harm, harm_of};
-use crate::why::{lines_in, script_of, why_json};
+use crate::why::{lines_in, script_of, why_command, why_json};
 
 fn text_of(harm: &Value) -> &str {
     harm["text"].as_str().expect("a text")
@@ -125,4 +125,45 @@ fn an_outage_of_only_short_stages_has_causes() {
     let result = explain_harm(&text, 1);
     assert!(ending_text(&result).contains("could not commit any write for 3."), "{result:#}");
     assert_ne!(result["causes"], json!([]), "{result:#}");
+}
+
+#[test]
+fn a_shared_result_names_its_faults_if_there_are_other_causes() {
+    let start = "zablab script 2; given established; crash 1; advance 1s; isolate 2; advance 1s";
+    let (_, output) = why_command(&script_of(&[start, "pause 2; advance 2s"]), &[]);
+    let joint = "(line 5); S2 was paused (line 7)\n    Without both: 0 s.";
+    assert!(output.contains(joint), "{output}");
+}
+
+#[test]
+fn a_crash_that_does_harm_of_its_own_is_not_merged_with_the_damage_that_it_allows() {
+    let text = script_of(&[
+        START,
+        "crash 2; advance 1s; crash 1; advance 20s; flip-byte 1 current-epoch at 0; start 1",
+        "advance 10s; start 2; advance 10s",
+    ]);
+    let damage = "flip-byte 1 current-epoch at 0";
+    assert_eq!(lines_in(&text, &explain_harm(&text, 1)["causes"]), [damage]);
+    let outage = explain_harm(&text, 2);
+    assert_eq!(lines_in(&text, &outage["causes"]), [damage, "crash 2", "crash 1"]);
+}
+
+#[test]
+fn a_lasting_harm_is_not_dated_from_an_earlier_one_of_another_host() {
+    let disks = "fill-disk 1; c2: create /a; advance 4s; fill-disk 2; c2: create /b; advance 1s";
+    let start = "zablab script 2; given servers 5; given established; c2: connect 5; advance 1s";
+    let halted = harm_of(&[start, disks], "halted");
+    assert!(text_of(&halted).starts_with("S1 and S2 halted"), "{halted:#}");
+    assert!(halted["from_ms"].as_u64() > Some(5000), "{halted:#}");
+
+    let offline =
+        harm_of(&[START, "isolate c2; advance 12s; isolate c1; advance 12s"], "cannot-connect");
+    assert!(text_of(&offline).starts_with("C1 has lost its connection"), "{offline:#}");
+    assert!(offline["from_ms"].as_u64() > Some(13_000), "{offline:#}");
+}
+
+#[test]
+fn an_empty_queue_is_not_blamed_on_a_client_that_has_other_work() {
+    let run = [START, "c2: create /other; advance 1s; c2: crash; c1: take /q; advance 20s"];
+    assert_eq!(why_json(&script_of(&run))["harms"], json!([]));
 }

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use zablab_sim::{runs, script};
 
-use super::{WRITE, vary, vary_json};
+use super::{PAXOS, WRITE, vary, vary_json};
 use crate::why::script_of;
 
 /// The winner of an election loses power, while its followers are connecting to it.
@@ -128,4 +128,33 @@ fn the_size_of_a_quorum_needs_no_margin() {
     let script = "zablab script 2; start 1..3; advance 2s; crash 1,2";
     let (_, output) = vary(&[script], "--setting servers");
     assert!(output.contains("changes at 5") && !output.contains("timing"), "{output}");
+}
+
+#[test]
+fn the_headline_names_the_values_with_the_least_harm() {
+    let script = "zablab script 2; given sync-limit 2; given established; advance 1s; crash 1; \
+        slow-disk 2 5s; advance 12s; start 1; advance 30s";
+    let result = vary_json(&[script], "--fault 2 --setting disk-latency --about outage");
+    let conclusion = result["conclusion"].as_str().expect("a text");
+    assert!(conclusion.starts_with("Up to ") && conclusion.ends_with("has no outage"), "{result}");
+    assert_eq!(row(&result, 10_000)["harmed"], row(&result, 10_000)["start_times"]);
+
+    let duel = "slow-disk 1 2s; crash 2; P1: propose \"x\"; advance 50ms; P2: propose \"y\"";
+    let (_, output) = vary(&[PAXOS, duel], "--fault 1 --setting disk-latency --about chosen");
+    assert!(!output.contains("was tried: No value is chosen"), "{output}");
+    assert!(output.contains("not yet after") && !output.contains("no reply"), "{output}");
+}
+
+#[test]
+fn the_counts_and_notes_of_a_value_say_which_start_times_they_cover() {
+    let script = "zablab script 2; given established; c1: connect 1; c2: connect 3; advance 1s; \
+        pause 3 for 8s; advance 20s";
+    let flags = "--fault 1 --setting duration --about";
+    let result = vary_json(&[script], &format!("{flags} session"));
+    let texts = || rows(&result).iter().filter_map(|row| row["text"].as_str());
+    assert!(texts().any(|it| it.contains(" at another ")), "{result}");
+    assert!(texts().all(|it| it.matches("start times").count() <= 1), "{result}");
+
+    let (_, output) = vary(&[script], &format!("{flags} leader"));
+    assert!(output.contains(", with this run's start time: C1"), "{output}");
 }

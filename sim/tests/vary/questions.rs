@@ -74,3 +74,10 @@ fn a_session_is_lost_with_the_transaction_that_has_created_it() {
     let result = vary_json(&[run], "--fault 1 --about session");
     assert!(result["bands"][0]["text"].to_string().contains("A loses its session."), "{result}");
 }
+
+#[test]
+fn the_value_of_a_later_write_is_no_answer_about_a_failed_one() {
+    let rest = "advance 1s; crash 3; c1: set /a \"1\"; advance 5s; c1: set /a \"2\"; advance 1s";
+    let result = vary_json(&[WRITE, rest], "--setting sync-limit --about request");
+    assert_eq!(result["values"][0]["text"], "The write has no effect. C1 gets CONNECTIONLOSS.");
+}

@@ -2848,7 +2848,6 @@ export const SENTENCES = {
   "ending.twice.retry": ["Ending", {}],
   "ending.applied": ["Ending", {op: "op"}],
   "ending.applied.value": ["Ending", {op: "op", value: "text"}],
-  "ending.applied.reply": ["Ending", {}],
   "ending.applied.retry": ["Ending", {error: "error"}],
   "ending.tooLarge": ["Ending", {}],
   "ending.unknown": ["Ending", {}],

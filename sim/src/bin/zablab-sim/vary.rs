@@ -168,12 +168,10 @@ impl Report {
         lines.push(String::new());
 
         lines.extend(result.conclusion.iter().map(|it| self.sentence(it)));
+        let timing = if result.has_start_times { ", with this run's start time" } else { "" };
         for note in &result.notes {
-            lines.push(format!(
-                "{}: {}",
-                self.range(note.first, note.last),
-                self.sentence(&note.text)
-            ));
+            let range = self.range(note.first, note.last);
+            lines.push(format!("{range}{timing}: {}", self.sentence(&note.text)));
         }
         for runs in &result.departures {
             let range = self.range(runs.first, runs.last);
@@ -230,7 +228,7 @@ impl Report {
             let time = |time: Measurement| match time {
                 _ if band.tone == Tone::Unknown => "-".to_owned(),
                 Measurement::Value(us) => format!("{} ms", milliseconds(us)),
-                Measurement::NotYet(us) if self.result.measure == Some(Measure::Latency) => {
+                Measurement::NotYet(us) if measure == Measure::Latency && !self.is_paxos => {
                     format!("no reply within {} ms", us / 1000)
                 }
                 Measurement::NotYet(us) => format!("not yet after {} ms", us / 1000),

@@ -110,16 +110,14 @@ impl Report<'_> {
             print_line!("\n{}", self.english.phrase(measured));
         }
         self.causes().for_each(|cause| self.print_suspect(cause));
-        for line in joint.iter().flat_map(|it| self.compared(it)) {
-            print_line!("  {line}");
+        if let Some(joint) = joint {
+            self.print_joint(joint);
         }
         self.in_group(SuspectGroup::Remedy).for_each(|remedy| self.print_suspect(remedy));
         if self.has_details || self.causes().next().is_none() {
             self.in_group(SuspectGroup::Minor).for_each(|other| self.print_suspect(other));
-            let unknown =
-                Vec::from_iter(self.in_group(SuspectGroup::Unknown).map(|it| self.located(it)));
-            if !unknown.is_empty() {
-                let actions = unknown.join("; ");
+            let actions = self.list(SuspectGroup::Unknown);
+            if !actions.is_empty() {
                 print_line!("\n{}", self.english.wrap("why.unknown", &[("actions", &actions)]));
             }
         }
@@ -130,6 +128,22 @@ impl Report<'_> {
         for sentence in self.sentences(&[assumptions, caveats.clone()].concat()) {
             print_line!("\n{sentence}");
         }
+    }
+
+    /// Names the causes that the rerun has left out, unless those are all.
+    fn print_joint(&self, joint: &Comparison) {
+        let mut indent = "  ";
+        if self.in_group(SuspectGroup::Alone).next().is_some() {
+            print_line!("  - {}", self.list(SuspectGroup::Together));
+            indent = "    ";
+        }
+        for line in self.compared(joint) {
+            print_line!("{indent}{line}");
+        }
+    }
+
+    fn list(&self, group: SuspectGroup) -> String {
+        Vec::from_iter(self.in_group(group).map(|it| self.located(it))).join("; ")
     }
 
     fn print_suspect(&self, suspect: &Suspect) {

@@ -123,7 +123,7 @@ fn awaited_clients(world: &World, wait: &Wait<'_>, blocked: &[Wait<'_>]) -> Vec<
         return wait.owners.iter().copied().filter(is_free).collect();
     }
 
-    // A client that works only on other paths is the last resort.
+    // A client that works only on other paths is the last resort, but is not a queue's producer.
     let mut involved = Vec::new();
     let mut idle = Vec::new();
     let mut others = Vec::new();
@@ -133,7 +133,7 @@ fn awaited_clients(world: &World, wait: &Wait<'_>, blocked: &[Wait<'_>]) -> Vec<
             involved.push(Host::Client(id));
         } else if client.history().is_empty() {
             idle.push(Host::Client(id));
-        } else {
+        } else if wait.verb != Verb::Take {
             others.push(Host::Client(id));
         }
     }

@@ -41,8 +41,11 @@ pub(super) fn take_alike(endings: &mut Vec<EndingFrame>) -> Option<EndingFrame> 
                 .retain(|new| known.iter().any(|it| it.sentence.key() == new.sentence.key()));
         }
         merged.onset = merged.onset.min(other.onset);
-        merged.from_us = merged.from_us.min(other.from_us);
         merged.to_us = merged.to_us.zip(other.to_us).map(|(one, other)| one.max(other));
+        // A period can span all hosts, but "since" must be true of the one that the harm names.
+        if merged.to_us.is_some() {
+            merged.from_us = merged.from_us.min(other.from_us);
+        }
         merged = merged.explained_by(other.mechanism);
     }
 

@@ -130,7 +130,7 @@ impl Listing {
             }),
             Listing::UnlessOutage => outage().is_none(),
             Listing::BeforeOutage => {
-                outage().is_none_or(|it| ending.from_us.0 + clients::STUCK_US <= it.from_us.0)
+                outage().is_none_or(|it| ending.onset.0 + clients::STUCK_US <= it.from_us.0)
             }
             Listing::UnlessBroken => listed.iter().all(|it| !it.breaks_guarantee),
             Listing::Alone => listed.is_empty(),

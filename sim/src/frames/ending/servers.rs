@@ -172,8 +172,10 @@ pub(super) fn stopped(state: &State<'_>) -> Vec<EndingFrame> {
 
         let mechanism = Vec::from_iter(rule_behind(stop).map(general));
         let times = group.servers.iter().map(|host| scene.world.history().of(*host).stopped_at);
-        let since = times.min().unwrap_or_default();
-        EndingFrame::new(kind, &subject, harm, since).explained_by(mechanism)
+        // The harm is true only since the last of them has stopped.
+        let since = times.clone().max().unwrap_or_default();
+        let ending = EndingFrame::new(kind, &subject, harm, since).explained_by(mechanism);
+        EndingFrame { onset: times.min().unwrap_or_default(), ..ending }
     };
     stops.into_iter().map(ending_of).collect()
 }

@@ -57,9 +57,9 @@ pub(super) fn unanswered_writes(state: &State<'_>) -> Vec<EndingFrame> {
         } else {
             Sentence::AppliedDespiteError { op }
         };
-        let mut mechanism = vec![Sentence::ReplyLost, Sentence::OutcomeUnknown];
+        let mut mechanism = vec![Sentence::OutcomeUnknown];
         if let Some(error) = write.retry.filter(|code| *code != 0) {
-            mechanism.insert(1, Sentence::RetryFailed { error: ErrorNumber(error) });
+            mechanism.insert(0, Sentence::RetryFailed { error: ErrorNumber(error) });
         }
         let ending = about_write(HarmKind::AppliedDespiteError, write, harm, mechanism);
         endings.push(ending.of_call(state.scene.world, write.client, &|it| it.id == write.call));

@@ -603,7 +603,6 @@ sentences! {
         AppliedDespiteError { op: Operation } = "ending.applied", Major, Skipped;
         ValueAppliedDespiteError { op: Operation, value: String } =
             "ending.applied.value", Major, Skipped;
-        ReplyLost = "ending.applied.reply", Major, Skipped;
         RetryFailed { error: ErrorNumber } = "ending.applied.retry", Major, Skipped;
         RequestTooLarge = "ending.tooLarge", Major, Skipped;
         OutcomeUnknown = "ending.unknown", Major, Skipped;

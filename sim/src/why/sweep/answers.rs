@@ -63,13 +63,36 @@ pub(super) struct Answer {
     pub(super) tone: Tone,
     pub(super) ending: Option<Statement>,
     pub(super) facts: Vec<Phrase>,
+    pub(super) harm: Harm,
+}
+
+/// How much a run has of what a question warns of.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Harm {
+    None,
+    /// The ensemble has recovered from it.
+    Passing,
+    Full,
+}
+
+impl Harm {
+    fn of(question: Question, tone: Tone, facts: &[Phrase]) -> Harm {
+        match (tone, facts.first().map(|it| it.key)) {
+            (Tone::Ok | Tone::Unknown, _) => Harm::None,
+            (Tone::Absent | Tone::Uncertain | Tone::Harm | Tone::Broken, _) => Harm::Full,
+            _ if question == Question::Request => Harm::Full,
+            (_, Some("outcome.noLeader" | "outcome.notChosen" | "outcome.notLearned")) => {
+                Harm::Full
+            }
+            (_, Some("outcome.newElection" | "answer.outage.past")) => Harm::Passing,
+            _ => Harm::None,
+        }
+    }
 }
 
 impl Answer {
-    /// Returns true if it is what the question warns of.
     pub(super) fn is_harm(&self) -> bool {
-        matches!(self.tone, Tone::Absent | Tone::Uncertain | Tone::Harm | Tone::Broken)
-            || self.facts.iter().any(|it| it.key == "outcome.newElection")
+        self.harm != Harm::None
     }
 
     /// Returns the answer as one phrase.
@@ -182,7 +205,8 @@ impl<'a> Comparison<'a> {
                 None => known.next().expect("each run with an outcome has an answer"),
             };
             let tone = if run.violation.is_some() { Tone::Broken } else { tone };
-            answers.push(Answer { tone, ending: run.violation.clone(), facts });
+            let harm = Harm::of(question, tone, &facts);
+            answers.push(Answer { tone, ending: run.violation.clone(), facts, harm });
         }
         answers
     }

@@ -68,7 +68,7 @@ fn join(answers: Vec<Answer>) -> Vec<Band> {
         match bands.last_mut() {
             Some(band) if band.outcome == outcome => band.last = index,
             _ => {
-                let Answer { tone, ending, facts } = answer;
+                let Answer { tone, ending, facts, .. } = answer;
                 let departures = Vec::new();
                 bands.push(Band {
                     first: index,

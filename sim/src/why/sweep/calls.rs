@@ -70,7 +70,7 @@ pub(super) struct Effect {
     is_certain: bool,
     /// The final state of the write's znodes.
     znodes: Vec<Phrase>,
-    /// False if that state suggests the opposite, as after a later write to the same znode.
+    /// False if that state suggests the opposite, or may be that of a later write.
     is_shown_by_znodes: bool,
 }
 
@@ -94,11 +94,18 @@ pub(super) fn calls_of(simulation: &Simulation, start: Option<&World>) -> Vec<Ca
     let has_leader = world.committing_leader().is_some();
     let before = start.map(|world| &world.committed().database.tree);
     let mut outcomes: Vec<CallOutcome> = Vec::new();
-    for (id, call, is_interrupted) in calls {
+    for (index, &(id, call, is_interrupted)) in calls.iter().enumerate() {
         let (client, op) = (Host::Client(id), operation_of(&call.request));
         let previous = outcomes.iter().rfind(|it| it.name.client == client && it.name.op == op);
         let repetition = previous.map_or(0, |it| it.name.repetition + 1);
-        let effect = if has_leader { effect_of(world, id, call, before) } else { None };
+        let mut effect = if has_leader { effect_of(world, id, call, before) } else { None };
+        // The interrupted calls are described together.
+        let mut later = calls[index + 1..].iter().filter(|it| !it.2);
+        if let Some(effect) = &mut effect
+            && later.any(|(_, later, _)| overwrites(&later.request, &call.request))
+        {
+            effect.is_shown_by_znodes = false;
+        }
         outcomes.push(CallOutcome {
             name: CallName { client, op, repetition },
             is_interrupted,
@@ -108,6 +115,10 @@ pub(super) fn calls_of(simulation: &Simulation, start: Option<&World>) -> Vec<Ca
         });
     }
     outcomes
+}
+
+fn overwrites(later: &Request, earlier: &Request) -> bool {
+    matches!(earlier, Request::SetData(_)) && is_write(later) && later.path() == earlier.path()
 }
 
 fn effect_of(

@@ -14,7 +14,7 @@ use crate::script::ActionTarget;
 use crate::simulation::client::Client;
 use crate::simulation::ids::Host;
 use crate::simulation::world::World;
-use crate::why::reading::observe;
+use crate::why::reading::{departures_in, observe};
 use crate::why::rerun::RoleChange;
 use crate::why::simulation::Simulation;
 use crate::why::wording::Phrase;
@@ -79,8 +79,7 @@ impl RunOutcome {
         outcome.add_recipes(simulation);
         outcome.calls = calls_of(simulation, start);
         outcome.role_changes.clone_from(&rerun.role_changes);
-        outcome.departures =
-            world.history().departures.behind_outcome(world.config().data_size().is_some());
+        outcome.departures = departures_in(world);
         outcome
     }
 

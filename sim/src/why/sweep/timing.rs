@@ -3,7 +3,7 @@
 //! A timeout counts from the last heartbeat, and ends at a tick. An answer thus belongs to the
 //! moment of a fault between two heartbeats, and not to the value alone.
 
-use super::answers::{Answer, Comparison, Inquiry};
+use super::answers::{Answer, Comparison, Harm, Inquiry};
 use super::edges::FinishedRun;
 use super::outcome::RunOutcome;
 use super::result::{Limit, SweepResult, Tone};
@@ -43,15 +43,17 @@ impl Tally {
         self.answers.iter().filter(|it| is_counted(&it.0)).map(|it| it.1).sum()
     }
 
-    /// Says how often each harm has occurred, or each answer if none is a harm.
+    /// Says how often each harm has occurred, or each answer if none is a harm. One answer can be
+    /// part of another, so the wording shows that their start times are different ones.
     fn shares(&self) -> Vec<Phrase> {
         let has_harm = self.count(Answer::is_harm) > 0;
         let stated = self.answers.iter().filter(|it| self.is_mixed() && it.0.is_harm() == has_harm);
-        let share = |(answer, count): &(Answer, usize)| {
-            let share = Phrase::new("sweep.share").count(*count).value(&self.count(|_| true));
+        let share = |(index, (answer, count)): (usize, &(Answer, usize))| {
+            let key = if index == 0 { "sweep.share" } else { "sweep.share.further" };
+            let share = Phrase::new(key).count(*count).value(&self.count(|_| true));
             Some(share.part("answer", answer.phrase()?))
         };
-        stated.filter_map(share).collect()
+        stated.enumerate().filter_map(share).collect()
     }
 }
 
@@ -154,14 +156,18 @@ impl Timings {
         }
     }
 
-    /// Follows the values for as long as all their start times have one answer, which is no harm.
-    /// Returns the last of them, unless there is none, or no other value.
+    /// Follows the values for as long as all their start times have one answer, which has the least
+    /// harm of any run. Returns the last of them, unless there is none, or no other value.
     fn end_of_safe_values(&self, indices: impl Iterator<Item = usize>) -> Option<usize> {
+        let answers = self.tallies.iter().flat_map(|it| &it.answers).map(|it| &it.0);
+        let harms = answers.filter(|it| it.tone != Tone::Unknown).map(|it| it.harm);
+        let tolerated = harms.min()?.min(Harm::Passing);
+
         let mut last: Option<usize> = None;
         for index in indices {
             let tally = &self.tallies[index];
             let is_alike = last.is_none_or(|it| self.tallies[it].own() == tally.own());
-            if tally.is_mixed() || tally.own().is_harm() || !is_alike {
+            if tally.is_mixed() || tally.own().harm > tolerated || !is_alike {
                 return last;
             }
             last = Some(index);

@@ -25,9 +25,7 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::AppliedTwice { .. } | S::RetriedAppliedWrite => {
             unanswered().any(|call| has_effect_without_ok(call, it) && is_retried(call, 0, it))
         }
-        S::AppliedDespiteError { .. } | S::ReplyLost => {
-            unanswered().any(|call| has_effect_without_ok(call, it))
-        }
+        S::AppliedDespiteError { .. } => unanswered().any(|call| has_effect_without_ok(call, it)),
         S::ValueAppliedDespiteError { ref value, .. } => unanswered().any(|call| {
             matches!(&call.request, Request::SetData(set) if shows(value, set.data.as_deref()))
                 && has_effect_without_ok(call, it)

@@ -3,7 +3,7 @@
   import type { Snippet } from "svelte";
 
   import type { Sweep } from "../../engine/model/reruns/sweep.svelte";
-  import type { SweepResult } from "../../engine/types";
+  import type { SweepNote, SweepResult } from "../../engine/types";
   import { joinSentences, type Scene } from "../../i18n/caption";
   import { differenceOf } from "../../i18n/differences";
   import { phraseText } from "../../i18n/phrase";
@@ -46,7 +46,13 @@
   const name = $derived(phraseText(scene, result.subject));
   const axisName = $derived(result.unit === "ticks" ? t("whatIf.axis.ticks", { name }) : name);
   const measureName = $derived(t(`whatIf.${measureOf(scene, result)}.axis`));
-  const notes = $derived(result.notes.map((note) => aboutRuns(note, noteText(scene, sweep, note))));
+  const notes = $derived(result.notes.map((note) => aboutRuns(note, ownStartText(note))));
+
+  /** A value without the note may well have it at another start time. */
+  function ownStartText(note: SweepNote): string {
+    const outcome = noteText(scene, sweep, note);
+    return result.has_start_times ? t("whatIf.ownStart", { outcome }) : outcome;
+  }
 
   /** Is empty if no value has the symbol, or if only the table can tell its answers apart. */
   function legendOf(fill: Fill): string {

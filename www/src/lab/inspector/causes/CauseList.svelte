@@ -14,7 +14,7 @@
   import Compared from "./Compared.svelte";
   import HistoryTable from "./HistoryTable.svelte";
   import { moralOf } from "./moral";
-  import { detailsOf, sentencesText, unmeasuredText } from "./wording";
+  import { detailsOf, jointText, sentencesText, unmeasuredText } from "./wording";
 
   type Props = {
     lab: LabView;
@@ -105,7 +105,11 @@
     </li>
   {/each}
   {#if joint}
-    <li class="plain"><Compared {scene} comparison={joint} /></li>
+    {const names = $derived(jointText(scene, search.causes))}
+    <li class="plain">
+      {#if names}<p><b>{names}</b></p>{/if}
+      <Compared {scene} comparison={joint} />
+    </li>
   {/if}
   {#each remedies as remedy, index (index)}<li class="plain">{@render other(remedy)}</li>{/each}
 </ol>

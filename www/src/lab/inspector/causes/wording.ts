@@ -26,6 +26,13 @@ export function unmeasuredText(scene: Scene, suspects: readonly Suspect[]): stri
   return phrases.length > 0 ? t("why.unknown", { actions: actionsText(scene, phrases) }) : "";
 }
 
+/** Names the causes that are left out together. It is empty if those are all. */
+export function jointText(scene: Scene, causes: readonly Suspect[]): string {
+  const phrases = causes.filter(({ group }) => group === "together").map(({ phrase }) => phrase);
+  if (phrases.length === causes.length) return "";
+  return t("why.sentence", { action: actionsText(scene, phrases) });
+}
+
 function actionsText(scene: Scene, phrases: readonly Phrase[]): string {
   const texts = phrases.slice(0, LISTED_MAX).map((phrase) => phraseText(scene, phrase));
   if (phrases.length > LISTED_MAX)
