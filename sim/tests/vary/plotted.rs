@@ -147,8 +147,8 @@ fn the_headline_names_the_values_with_the_least_harm() {
 
 #[test]
 fn the_counts_and_notes_of_a_value_say_which_start_times_they_cover() {
-    let script = "zablab script 2; given established; c1: connect 1; c2: connect 3; advance 1s; \
-        pause 3 for 8s; advance 20s";
+    let script = "zablab script 2; given established; c1: connect 1 timeout 6s; c2: connect 2; \
+        advance 1s; pause 3 for 8s; advance 20s";
     let flags = "--fault 1 --setting duration --about";
     let result = vary_json(&[script], &format!("{flags} session"));
     let texts = || rows(&result).iter().filter_map(|row| row["text"].as_str());

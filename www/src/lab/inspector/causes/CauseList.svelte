@@ -107,7 +107,9 @@
   {#if joint}
     {const names = $derived(jointText(scene, search.causes))}
     <li class="plain">
-      {#if names}<p><b>{names}</b></p>{/if}
+      {#if names}
+        <p><b>{names}</b></p>
+      {/if}
       <Compared {scene} comparison={joint} />
     </li>
   {/if}
