@@ -1,5 +1,5 @@
 // The sweeps that lessons and stories name with `@try`.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import table from "../../../lessons/sweeps.tsv?raw";
 import { LESSONS, loadLesson } from "../../src/course/lesson/catalogue";
@@ -17,7 +17,7 @@ import { loadTopicTexts } from "../../src/manual/load-scenario-texts";
 import { SCENARIOS } from "../../src/manual/scenarios";
 import { scriptOf } from "../../src/manual/scripts";
 import { defined } from "../support/defined";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
 type Declared = { name: string; script: string; topic: DeclaredTopic };
 
@@ -28,8 +28,6 @@ const CLAIMS = Array.from(table.matchAll(/^([\w/-]+)\t(.+)$/gm), ([, name = "", 
 }));
 
 const DECLARED = [...(await lessonSweeps()), ...(await storySweeps())];
-
-beforeAll(loadCore);
 
 async function lessonSweeps(): Promise<Declared[]> {
   const found: Declared[] = [];

@@ -23,14 +23,13 @@ import { loadReleasedProblems } from "../../src/teach/playlist/released/question
 import { VariantSolver } from "../../src/teach/playlist/variant-solver";
 import { defined } from "../support/defined";
 import { thinned } from "../support/part";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
 const IDS = Number(process.env["IDS"] ?? 0);
 const ADVANTAGE_MAX = 0.15;
 
 let client: WorkerClient;
-beforeAll(async () => {
-  await loadCore();
+beforeAll(() => {
   client = spareCore(realPort());
 });
 

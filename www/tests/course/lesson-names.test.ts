@@ -1,6 +1,6 @@
 // The names in a lesson's texts are typed parts, and tell its picture what to show.
 import { render } from "svelte/server";
-import { beforeAll, expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 
 import { type LessonId, loadLesson } from "../../src/course/lesson/catalogue";
 import { fill } from "../../src/course/lesson/generate-problem";
@@ -14,11 +14,7 @@ import { readLessonFiles } from "../../tools/lesson-files";
 import { templatesOf } from "../../tools/lessons/practice-templates";
 import { resolveLesson } from "../../tools/lessons/resolve-texts";
 import { NO_FOCUS } from "../support/no-focus";
-import { loadCore, realPort } from "../support/real";
-
-beforeAll(async () => {
-  await loadCore();
-});
+import { realPort } from "../support/real";
 
 async function open(id: LessonId, step: string): Promise<Lesson> {
   const lab = new Lab(realPort());

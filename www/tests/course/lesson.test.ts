@@ -1,5 +1,5 @@
 // The lesson files and the lesson player, against the real simulator.
-import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
+import { beforeEach, describe, expect, test, vi } from "vitest";
 
 import { setLanguage } from "../../src/i18n/t.svelte";
 import { openLesson } from "../../src/course/lesson/open-lesson";
@@ -27,9 +27,7 @@ import { uncaptioned, undrawn } from "../../tools/check-playback";
 import { structureDefects, textDefects } from "../../tools/check-text";
 import { readLessonFiles } from "../../tools/lesson-files";
 import { defined } from "../support/defined";
-import { loadCore, realPort } from "../support/real";
-
-beforeAll(loadCore);
+import { realPort } from "../support/real";
 
 test("every directory with a lesson text is in the course", () => {
   const folders = Object.keys(import.meta.glob("../../../lessons/course/*/en.md")).map((path) =>
@@ -223,7 +221,6 @@ describe("the player", () => {
     clearProgress();
     await setLanguage("en");
   });
-  afterEach(() => vi.unstubAllGlobals());
 
   async function openAt(address: string): Promise<{ lab: Lab; lesson: Lesson }> {
     const lab = new Lab(realPort());

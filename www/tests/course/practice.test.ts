@@ -1,5 +1,5 @@
 // The Practice page's choice of topics and seeds.
-import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 
 import released from "../../../tests/released/3e6f5fc/progress.json";
 import { convertOldStorage } from "../../src/app/convert-old-storage";
@@ -11,10 +11,9 @@ import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
 import { loadTemplate, type Topic, TOPICS } from "../../src/course/problem/topics";
 import { parsePractice, practiceAddress } from "../../src/course/review/route";
 import { nextTopic, type Scope, standings } from "../../src/course/review/choose-next-topic";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 import { fillStorage, openTab } from "../support/tabs";
 
-beforeAll(loadCore);
 beforeEach(() => {
   openTab();
   clearProgress();
@@ -23,7 +22,6 @@ beforeEach(() => {
 });
 afterEach(() => {
   vi.restoreAllMocks();
-  vi.unstubAllGlobals();
 });
 
 const solve = (topic: Topic, isCorrect: boolean): void =>

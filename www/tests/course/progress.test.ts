@@ -1,5 +1,5 @@
 // Saved progress and answer codes, including those that the first edition of the course made.
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
 
 import released from "../../../tests/released/3e6f5fc/progress.json";
 import { convertOldStorage } from "../../src/app/convert-old-storage";
@@ -35,7 +35,6 @@ beforeEach(() => {
   vi.stubGlobal("window", { localStorage: { getItem, setItem: storage.set.bind(storage) } });
   convertOldStorage();
 });
-afterEach(() => vi.unstubAllGlobals());
 
 test("the first edition's progress is kept when new results are added", () => {
   expect(progress.finished()).toEqual(OLD_FINISHED);

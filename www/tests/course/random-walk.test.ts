@@ -1,6 +1,6 @@
 // A learner who answers, goes back, reloads, opens new tabs and follows search hits at random.
 import * as fc from "fast-check";
-import { afterEach, beforeAll, expect, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 
 import type { LessonId } from "../../src/course/lesson/catalogue";
 import type { Lesson } from "../../src/course/lesson/lesson.svelte";
@@ -13,12 +13,10 @@ import { enterStage, HOUR_LESSONS, isDone } from "../../src/course/outline/short
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { withoutPlayback } from "../../tools/check-attempts";
 import { defined } from "../support/defined";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
 // In other files, progress that could not be stored is kept in memory, which hides the storage.
 vi.hoisted(() => vi.resetModules());
-beforeAll(loadCore);
-afterEach(() => vi.unstubAllGlobals());
 
 /** The stops of the hour before its drill. */
 const STOPS = HOUR_LESSONS.slice(0, 5);

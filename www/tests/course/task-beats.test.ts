@@ -1,5 +1,5 @@
 // A task's turns flow like free play, as far as the lesson has introduced them.
-import { afterEach, beforeAll, expect, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 
 import { openLesson } from "../../src/course/lesson/open-lesson";
 import { Lab } from "../../src/engine/model/lab.svelte";
@@ -7,14 +7,11 @@ import type { FlightNow } from "../../src/engine/model/picture/picture";
 import { readingTime } from "../../src/i18n/caption";
 import { textOf } from "../../src/i18n/parts";
 import { defined } from "../support/defined";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
 const FRAME_MS = 50;
 
 type Shot = { text: string; flights: FlightNow[] };
-
-beforeAll(loadCore);
-afterEach(() => vi.unstubAllGlobals());
 
 async function openTask(address: string) {
   const frames: FrameRequestCallback[] = [];

@@ -1,6 +1,6 @@
 // Opening runs from links, scripts and files.
 import { readFile } from "node:fs/promises";
-import { beforeAll, beforeEach, expect, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 
 import { openRun } from "../../src/app/open-file-or-paste";
 import { editScript, runScript } from "../../src/lab/editor/simulator-requests";
@@ -11,10 +11,9 @@ import { openOwnStory } from "../../src/course/story-player/own-story";
 import { linkToFile } from "../../src/engine/model/storage/run-file";
 import { defined } from "../support/defined";
 import { chooseEncodings } from "../support/encodings";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
 let lab: Lab;
-beforeAll(loadCore);
 beforeEach(() => {
   lab = new Lab(realPort());
   lab.player.configure({ reducedMotion: true });

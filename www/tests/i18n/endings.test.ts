@@ -1,7 +1,7 @@
 // Endings, their causes and the run without a cause, on the real simulator.
 import { readdir, readFile } from "node:fs/promises";
 
-import { afterEach, beforeAll, expect, test } from "vitest";
+import { afterEach, expect, test } from "vitest";
 
 import {
   AUTOMATIC_SEARCH_STEPS_MAX,
@@ -27,7 +27,7 @@ import { placeTicks } from "../../src/lab/timeline/label-layout";
 import { outcomeOf } from "../../src/lab/without/outcome";
 import { defined } from "../support/defined";
 import { played } from "../support/played";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
 const docs = (path: string) => readFile(new URL(`../../../docs/${path}`, import.meta.url), "utf8");
 const LOST_WRITE = await docs("examples/lost-write.txt");
@@ -39,7 +39,6 @@ const WIPED_ACCEPTOR = scriptOf(
 );
 const EARLY_ACK = scriptOf(`given bug M32; ${SERVING}; c1: create /a; advance 1s`);
 
-beforeAll(loadCore);
 afterEach(() => setLanguage("en"));
 
 /** Opens a script at its end, and finds the causes of its ending. */

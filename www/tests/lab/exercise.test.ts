@@ -1,5 +1,5 @@
 // Editing the exercise of a script, and opening it in the simulator.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { Draft } from "../../src/lab/editor/draft.svelte";
 import { DEFAULTS, QUESTION_MAX } from "../../src/lab/exercise/script-lines";
@@ -7,7 +7,7 @@ import { isCorrect, promptOf } from "../../src/lab/exercise/wording";
 import { setLanguage } from "../../src/i18n/t.svelte";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
 const SCRIPT = `${SCRIPT_HEADER}
 # A comment
@@ -19,8 +19,6 @@ S1 Elected
 
 crash 3
 `;
-
-beforeAll(loadCore);
 
 async function draftOf(script: string): Promise<Draft> {
   const draft = new Draft(new Lab(realPort()));

@@ -1,15 +1,11 @@
 // The stops at which a clicked run is presented, and the film of them.
-import { afterEach, beforeAll, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 
 import { FREE_PLAY, freePlayScript } from "../../src/engine/model/setups/free-play";
 import { filmOf } from "../../src/lab/export/film";
 import { keptStops, ownStops } from "../../src/lab/transcript/stops";
 import { defined } from "../support/defined";
-import { loadCore } from "../support/real";
 import { virtualLab } from "../support/virtual-lab";
-
-beforeAll(loadCore);
-afterEach(() => vi.unstubAllGlobals());
 
 async function clicked(script: string, ...actions: string[]) {
   const { lab, play } = await virtualLab(script, true);

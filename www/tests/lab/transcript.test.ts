@@ -1,5 +1,5 @@
 // Free play with a transcript, on a virtual clock: its pace, its lines, and their replay.
-import { afterEach, beforeAll, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 
 import type { Lab } from "../../src/engine/model/lab.svelte";
 import type { Picture } from "../../src/engine/model/picture/picture";
@@ -7,11 +7,7 @@ import { freePlayScript } from "../../src/engine/model/setups/free-play";
 import { transcriptLines } from "../../src/lab/export/transcript";
 import { unsteadyCauses } from "../support/beat-defects";
 import { defined } from "../support/defined";
-import { loadCore } from "../support/real";
 import { captionsOf, FRAME_MS, virtualLab } from "../support/virtual-lab";
-
-beforeAll(loadCore);
-afterEach(() => vi.unstubAllGlobals());
 
 const PINK = 'c1: set /color "pink"';
 

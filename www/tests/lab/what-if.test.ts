@@ -1,5 +1,5 @@
 // "Try every moment" and "Try every value": the model on the real simulator, and the layouts.
-import { beforeAll, describe, expect, test, vi } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
@@ -13,12 +13,10 @@ import { watchVariant } from "../../src/lab/what-if/watch-variant";
 import { faultLabel, momentCaption, sceneOf, wordBands } from "../../src/lab/what-if/wording";
 import { annotationsOf } from "../../src/lab/timeline/phase-and-outage-labels";
 import { defined } from "../support/defined";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 
 const SERVING = ["given established", "c1: connect 1,2,3", "advance 1s"];
 const CRASHED_IN_WRITE = [...SERVING, "c1: create /a", "advance 25ms", "crash 3", "advance 1s"];
-
-beforeAll(loadCore);
 
 async function labWith(lines: string[]): Promise<Lab> {
   const lab = new Lab(realPort(), { reducedMotion: true });

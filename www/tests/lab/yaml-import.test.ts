@@ -1,11 +1,9 @@
 // Importing Compose files, Kubernetes manifests and Helm values into the editor.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { Draft } from "../../src/lab/editor/draft.svelte";
-import { loadCore, realPort } from "../support/real";
-
-beforeAll(loadCore);
+import { realPort } from "../support/real";
 
 async function paste(text: string): Promise<{ script: string; notes: string[]; error?: string }> {
   const draft = new Draft(new Lab(realPort()));

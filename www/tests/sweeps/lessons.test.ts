@@ -1,15 +1,12 @@
 // Plays every lesson with the page's model and the real simulator.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { cardOf, LESSONS } from "../../src/course/lesson/catalogue";
 import { checkLesson, SEEDS } from "../../tools/check-lesson";
 import { casesOfPart, sweepOf } from "../support/part";
-import { loadCore } from "../support/real";
 
 /** One problem of each practice is played in any case. */
 const FURTHER_PROBLEMS = sweepOf({ short: 0, whole: SEEDS });
-
-beforeAll(loadCore);
 
 test.each(casesOfPart(LESSONS))(
   "%s plays to its end, explains its wrong attempts, and takes at most 8 minutes",

@@ -1,5 +1,5 @@
 // The teacher's class list: Moodle's worksheet in any language, and the list with its totals.
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { beforeEach, describe, expect, test } from "vitest";
 
 import { classListsOf, formatClassList } from "../../src/teach/marking/class-list-csv";
 import { appendRows, type Row, rowsOf } from "../../src/teach/marking/find-codes-in-rows";
@@ -17,7 +17,6 @@ beforeEach(() => {
   openTab();
   rememberAssigned(HOMEWORK);
 });
-afterEach(() => void vi.unstubAllGlobals());
 
 const CODES = rowsOf(
   [

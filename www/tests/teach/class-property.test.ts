@@ -1,6 +1,6 @@
 // Generated classes: each student appears once, and no hand-in lowers a classmate's mark.
 import * as fc from "fast-check";
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 
 import { ledgerOf } from "../../src/teach/marking/class-ledger";
 import { type Member, membersOf } from "../../src/teach/marking/class-members";
@@ -31,8 +31,6 @@ const QUESTION = { isCorrect: (choice: string): boolean => choice === "right" } 
 const VARIANT = { version: "v", questions: Array<Question>(QUESTIONS).fill(QUESTION) };
 
 const markOf = (code: HandIn | null) => code && markStudent(code, [VARIANT]).items[0]?.mark;
-
-afterEach(() => void vi.unstubAllGlobals());
 
 /** An export without ids cannot tell students with one name apart. Canvas also reorders names. */
 function isIndistinct(plan: Plan, pupils: readonly Pupil[], pupil: Pupil): boolean {

@@ -1,5 +1,5 @@
 // Who is credited with a code: the rows of a class, their disagreements, and the teacher's decisions.
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { beforeEach, describe, expect, test } from "vitest";
 
 import { convertOldStorage } from "../../src/app/convert-old-storage";
 import { readStored, writeStored } from "../../src/engine/model/storage/browser-storage";
@@ -16,7 +16,6 @@ import { defined } from "../support/defined";
 import { openTab } from "../support/tabs";
 
 beforeEach(() => void openTab());
-afterEach(() => void vi.unstubAllGlobals());
 
 /** The answer shows whose work a code is. */
 const codeOf = (student: string, name: string, work: string, assignment = "abc"): string =>

@@ -1,5 +1,5 @@
 // Marking after a correction, a resubmission or a change of computer.
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { beforeEach, describe, expect, test } from "vitest";
 
 import { markTogether } from "../../src/teach/marking/assignments";
 import { rowsOf } from "../../src/teach/marking/find-codes-in-rows";
@@ -24,7 +24,6 @@ beforeEach(() => {
   openTab();
   rememberAssigned(HOMEWORK);
 });
-afterEach(() => void vi.unstubAllGlobals());
 
 const FIRST = codeFor(HOMEWORK, "1001", { solved: "ab" });
 const SECOND = codeFor(HOMEWORK, "1001", { solved: "c" });

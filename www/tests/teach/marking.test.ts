@@ -1,5 +1,5 @@
 // Weights, written answers, withheld results, and marking again without the simulator.
-import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
+import { beforeAll, beforeEach, describe, expect, test } from "vitest";
 
 import { loadLesson } from "../../src/course/lesson/catalogue";
 import { Lesson } from "../../src/course/lesson/lesson.svelte";
@@ -36,19 +36,17 @@ import { VariantSolver } from "../../src/teach/playlist/variant-solver";
 import { asVersionOf } from "../../src/teach/playlist/versions";
 import released from "../../../tests/released/23c4f9b2/assignments.json";
 import { defined } from "../support/defined";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 import { reportOfText } from "../support/report";
 import { openTab } from "../support/tabs";
 
 await loadReadyTexts();
 
 let solver: VariantSolver;
-beforeAll(async () => {
-  await loadCore();
+beforeAll(() => {
   solver = new VariantSolver(spareCore(realPort()));
 });
 beforeEach(() => void openTab());
-afterEach(() => void vi.unstubAllGlobals());
 
 const problem = (id: string): Item => ({ is: "problem", id, seed: 1 });
 const PLAYLIST: Playlist = {

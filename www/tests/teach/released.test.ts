@@ -1,7 +1,7 @@
 // What earlier releases made: hand-in codes, saved answers, and runs that used a deleted rule.
 import { readFileSync } from "node:fs";
 
-import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
+import { beforeAll, beforeEach, expect, test } from "vitest";
 
 import { currentStep } from "../../src/teach/embed/released-runs";
 import { isLesson, LESSONS, loadLesson } from "../../src/course/lesson/catalogue";
@@ -33,7 +33,7 @@ import { storedKey } from "../../src/teach/playlist/withheld-results-key";
 import { findHandIns } from "../support/codes";
 import { defined } from "../support/defined";
 import { addFile, markPage } from "../support/marking-page";
-import { loadCore, realPort } from "../support/real";
+import { realPort } from "../support/real";
 import { openTab } from "../support/tabs";
 
 const read = (name: string, release = "39e97078"): string =>
@@ -46,12 +46,10 @@ const ASSIGNED = assignedIn("39e97078");
 
 let solver: VariantSolver;
 
-beforeAll(async () => {
-  await loadCore();
+beforeAll(() => {
   solver = new VariantSolver(spareCore(realPort()));
 });
 beforeEach(() => void openTab());
-afterEach(() => void vi.unstubAllGlobals());
 
 const playlistOf = ({ sent }: Assigned): Playlist =>
   findPlaylists(sent).values[0] ?? exerciseAssignment(defined(findRunLinks(sent)[0]));
