@@ -93,10 +93,10 @@ fn scripts_as_people_save_them_give_the_same_run() {
 
 #[test]
 fn a_command_that_is_not_utf8_is_shown_as_it_was_read() {
-    let gbk = b"zablab script 2\n# \xd0\xc4\xcc\xf8\nstart 1\nc: create /a \"\xc4\xe3\xba\xc3\"";
-    let (_, output) = run_content("legacy.txt", gbk);
+    let mixed = b"zablab script 2\n# \xd0\xc4\xcc\xf8\nstart 1\nc: create /a \"gr\xf6\xdfer\"";
+    let (_, output) = run_content("legacy.txt", mixed);
     assert!(output.contains("line 4 is not UTF-8, and was read as Windows-1252"), "{output}");
-    assert!(output.contains("save the file as UTF-8:\n  c: create /a \"ÄãºÃ\"\n"), "{output}");
+    assert!(output.contains("save the file as UTF-8:\n  c: create /a \"größer\"\n"), "{output}");
 }
 
 #[test]
@@ -137,6 +137,8 @@ fn a_file_that_cannot_run_is_named_for_what_it_is() {
         (b"\x89PNG\r\n\x1a\n\0\0\0", "not a text file"),
         (b"Buy milk.", "not a script"),
         (b"tickTime=2000\n", "this is a zoo.cfg"),
+        (b"start 1\nc: create /a \"\xc4\xe3\"", "line 2: the text is not UTF-8"),
+        (b"start 1\nc: create /a \"v\xbe\xc7\xa5\xcd\"", "line 2: the text is not UTF-8"),
         (b"given tick 0ms", "a tick of at least 1ms"),
         (b"given tick 500", "did you mean: given tick 500ms"),
     ] {
