@@ -23,7 +23,7 @@ use crate::storage::{LogChunk, LogRequest, Recovered, RecoverySummary};
 use crate::streams::Streams;
 use crate::trace::{Event, Role};
 use crate::tree::{Database, Watch};
-use crate::types::{ConnId, ElectionEpoch, MonoTime, Now, Path, ServerId, SessionId, Zxid};
+use crate::types::{ConnId, ElectionEpoch, Epoch, MonoTime, Now, Path, ServerId, SessionId, Zxid};
 use crate::view::{ConnectionStats, LearnerView, ServerView, Stats, TimerKind};
 
 /// A ZooKeeper server as a sans-IO state machine.
@@ -238,6 +238,11 @@ impl Endpoint {
     /// Returns the last zxid known to be committed, while the server is serving.
     pub fn committed(&self) -> Option<Zxid> {
         self.peer.committed(&self.server)
+    }
+
+    /// Returns `currentEpoch`, without the cost of a whole view.
+    pub fn current_epoch(&self) -> Epoch {
+        self.server.store.epochs().current
     }
 
     /// Returns the zxid that this server reports in its vote and in ACKEPOCH.

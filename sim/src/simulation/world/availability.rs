@@ -5,7 +5,6 @@ use std::borrow::Cow;
 
 use zablab_core::endpoint::Endpoint;
 use zablab_core::injected_bugs::Bugs;
-use zablab_core::process::Process;
 use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
 
@@ -115,7 +114,7 @@ impl World {
             }
             can_commit &= self.gets_acks_in_time(sid, supporters);
         }
-        Some(Leader { sid, epoch: process.view().epochs.current, can_commit })
+        Some(Leader { sid, epoch: process.current_epoch(), can_commit })
     }
 
     /// Returns true for a server that serves as leader, or on its own.

@@ -15,7 +15,7 @@
 
 use bytes::Bytes;
 use zablab_core::endpoint::Endpoint;
-use zablab_core::process::{Input, Process};
+use zablab_core::process::Input;
 use zablab_core::types::{ConnId, Epoch, MonoTime, ServerId, Zxid};
 
 use super::World;
@@ -150,7 +150,7 @@ impl World {
     /// Returns false for a server that has never had a history, or whose disk was erased.
     fn has_sized_data(&self, sid: ServerId) -> bool {
         let has_history = |process: &Endpoint| {
-            process.last_zxid() > Zxid::ZERO || process.view().epochs.current > Epoch(0)
+            process.last_zxid() > Zxid::ZERO || process.current_epoch() > Epoch(0)
         };
         self.data_size.is_some() && self.node(sid).and_then(Node::process).is_some_and(has_history)
     }
