@@ -158,3 +158,11 @@ fn the_counts_and_notes_of_a_value_say_which_start_times_they_cover() {
     let (_, output) = vary(&[script], &format!("{flags} leader"));
     assert!(output.contains(", with this run's start time: C1"), "{output}");
 }
+
+#[test]
+fn a_run_continues_until_its_clients_are_back_after_a_long_outage() {
+    let script = "zablab script 2; given established; a: connect 1,2; a: create /e; advance 1s; \
+        block-port 1,2 election for 40s; crash 3; advance 1s; a: set /e \"2\"; advance 60s";
+    let (_, output) = vary(&[script], "--fault 1 --setting duration");
+    assert!(output.contains("A client's wait") && !output.contains("not yet"), "{output}");
+}

@@ -91,6 +91,8 @@ impl Scope {
             Sentence::WriteKept { op, .. }
             | Sentence::WriteLost { op, .. }
             | Sentence::WriteUnanswered { op, .. }
+            | Sentence::WriteUndelivered { op }
+            | Sentence::WriteDropped { op, .. }
             | Sentence::WriteNeverProposed { op } => {
                 self.call.as_ref() == Some(op)
                     && statement.host.is_some_and(|it| self.hosts.contains(&it))

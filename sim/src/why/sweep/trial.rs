@@ -117,7 +117,7 @@ impl Trial {
             let has_recovered =
                 !has_more_faults && simulation.idle_us() >= QUIET_US && is_healthy(world);
             let mut patience_us = longest_wait_us(world) + synchronization_us(world);
-            if world.history().service.outage.is_some() {
+            if is_recovering(world) {
                 patience_us = patience_us.max(RECOVERY_MAX_US);
             }
             let has_waited = self.check_at_us >= self.last_change_us + patience_us;
@@ -155,6 +155,12 @@ impl Trial {
         self.postponed_us += delay_us;
         self.check_at_us += delay_us;
     }
+}
+
+/// Returns true during an outage, and while the clients may still be reconnecting after it.
+fn is_recovering(world: &World) -> bool {
+    let Some((_, end)) = world.history().service.periods().last() else { return false };
+    end.is_none_or(|end| world.now().0 < end.0 + longest_wait_us(world))
 }
 
 pub(super) fn has_disk_work(world: &World) -> bool {
