@@ -271,8 +271,8 @@ fn paused_holder_keeps_a_stale_belief_until_it_resumes() {
         assert!(!new.expired_unaware && new.claims[0].held && !new.claims[0].lost);
         assert!(old.claims[0].token.is_some() && old.claims[0].token < new.claims[0].token);
         assert_eq!(
-            frames.narrated("session.expired")[0].sentence.args().0,
-            [("client", SentenceArg::Hosts(vec![old.host]))]
+            frames.narrated("session.expired")[0].sentence.args().0[0],
+            ("client", SentenceArg::Hosts(vec![old.host]))
         );
         assert_eq!([frames.keys("lock."), frames.keys("master.")].concat(), keys);
         let resumed = Frames::after_election(&format!("{script}c1: resume\nrun for 10s\n"));

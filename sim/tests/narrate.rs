@@ -132,7 +132,7 @@ fn errors_recipes_sessions_and_messages_have_names() {
     let output = narrate("names", &[CONNECTED, script], 0);
     assert_in_order(
         &output,
-        &["(NONODE)", "/lock/…lock-", "closing C1's session", "holds PROPOSAL 1:5 S3→S1"],
+        &["(NONODE)", "/lock/…lock-", "1:4 to close C1's session", "holds PROPOSAL 1:5 S3→S1"],
     );
 }
 

@@ -55,6 +55,37 @@ const REGRESSIONS: &[(&str, &str)] = &[
         "given established\nc1: connect all\nrun for 1s\nc1: crash\nrun for 6s\n\
          force-election\nrun for 6s",
     ),
+    ("phase.retry", "given established\nisolate 3\nadvance 30s\nheal\nadvance 30s"),
+    ("cause.backoff", "given established\npause 1,2\nadvance 50s\nresume 1\nadvance 5s"),
+    (
+        "phase.unanswered.paused",
+        "given established\nc1: connect 1,2,3 timeout 40s\nadvance 1s\npause 2\n\
+         c1: move-to 2\nadvance 20s",
+    ),
+    (
+        "phase.unanswered.cut.off",
+        "given established\nc1: connect 1,2,3 timeout 40s\nadvance 1s\npartition c1 from 2\n\
+         c1: move-to 2\nadvance 20s",
+    ),
+    (
+        "phase.unanswered.leader",
+        "given established\nc1: connect 1,2,3 timeout 15s\nadvance 1s\nisolate 2\n\
+         c1: move-to 2\nadvance 9s",
+    ),
+    (
+        "phase.write.unproposed",
+        "given established\nc1: connect 3 timeout 40s\nadvance 1s\nhold c1->3 *\n\
+         c1: create /a\nc1: disconnect\nisolate 3\nadvance 11s",
+    ),
+    (
+        "phase.write.undelivered",
+        "given established\nc1: connect 1\nadvance 1s\nc1: create /a\ncrash 1\nadvance 1s",
+    ),
+    (
+        "phase.write.dropped",
+        "given established\nc1: connect 1 timeout 40s\nadvance 1s\nisolate 1\n\
+         c1: create /a\nadvance 20s",
+    ),
     ("elected.other.early", "given revision 3\nstart all\nrun for 1s"),
     (
         "client.expired.uncommitted",

@@ -71,8 +71,16 @@ pub struct FrameBuilder {
     committed: usize,
     violations: usize,
     chosen: usize,
-    /// Whether the frames leave out the servers' logs and the untyped narration.
-    is_abridged: bool,
+    detail: Detail,
+}
+
+/// What the frames of steps contain.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Detail {
+    Whole,
+    WithoutLogs,
+    /// Neither the logs, nor the situation and the facts, whose cost grows with the clients.
+    Narration,
 }
 
 impl FrameBuilder {
@@ -102,7 +110,7 @@ impl FrameBuilder {
             committed: world.checker().committed_count(),
             violations: world.violations().len(),
             chosen: world.checker().chosen_ballots().len(),
-            is_abridged: false,
+            detail: Detail::Whole,
         };
         for (sid, node) in world.nodes() {
             if !node.is_up() {
@@ -173,10 +181,16 @@ impl FrameBuilder {
         }
     }
 
-    /// Leaves the untyped narration and the servers' logs out of the frames of later steps. Copying
-    /// the logs is the costliest part of a frame, and [`FrameBuilder::log`] has them.
+    /// Leaves the servers' logs out of the frames of later steps. Copying them is the costliest
+    /// part of a frame, and [`FrameBuilder::log`] has them.
     pub(crate) fn abridged(self) -> FrameBuilder {
-        FrameBuilder { is_abridged: true, ..self }
+        FrameBuilder { detail: Detail::WithoutLogs, ..self }
+    }
+
+    /// Also leaves out the facts and the situation. [`FrameBuilder::situation_without_harms`] has
+    /// that on request.
+    pub(crate) fn only_narrating(self) -> FrameBuilder {
+        FrameBuilder { detail: Detail::Narration, ..self }
     }
 
     /// Returns a server's last observed log.
@@ -251,8 +265,12 @@ impl FrameBuilder {
         };
         let (decision, summary) = self.ensemble.as_ref().and_then(decide).unzip();
         let arrival = beats::arrival(&context);
-        let situation = self.current_situation(world);
-        let situation = update_if_changed(&mut self.situation, situation).flatten();
+        let (situation, facts) = if self.detail == Detail::Narration {
+            (None, None)
+        } else {
+            let situation = self.current_situation(world);
+            (update_if_changed(&mut self.situation, situation).flatten(), self.update_facts(world))
+        };
 
         let text = step_text(step, &self.names);
         let (action, action_details) = if is_action(step) {
@@ -294,7 +312,7 @@ impl FrameBuilder {
             arrival,
             beat: None,
             situation,
-            facts: self.update_facts(world),
+            facts,
             discards,
             ballots: ballot_frames(world, world.history().step, self.positions),
             fired_watches: fired_watches(events),
@@ -363,15 +381,21 @@ impl FrameBuilder {
         ensemble
     }
 
+    /// Returns who serves in the last observed state, and what each host is waiting for.
+    pub(crate) fn situation_without_harms(&self, world: &World) -> Option<SituationFrame> {
+        if is_paxos(world) {
+            return paxos_situation(world);
+        }
+        let before = SortedMap::new();
+        let scene = self.step_context(world, &[], &before);
+        Some(situation(&scene, self.ensemble.as_ref()?, self.position))
+    }
+
     fn current_situation(&self, world: &World) -> Option<SituationFrame> {
+        let mut situation = self.situation_without_harms(world)?;
         let before = SortedMap::new();
         let scene = self.step_context(world, &[], &before);
         let ensemble = self.ensemble.as_ref()?;
-        let mut situation = if is_paxos(world) {
-            paxos_situation(world)?
-        } else {
-            situation(&scene, ensemble, self.position)
-        };
         let faults = &self.faults;
         let state = ending::State { scene: &scene, ensemble, faults, situation: &situation };
         let harms = state.harms();
@@ -512,7 +536,7 @@ impl FrameBuilder {
     }
 
     fn copy_of(&self, server: &ServerFrame) -> ServerFrame {
-        if self.is_abridged { server::without_log(server) } else { server.clone() }
+        if self.detail == Detail::Whole { server.clone() } else { server::without_log(server) }
     }
 
     /// Updates the fields that depend on other servers. Returns the servers that changed.

@@ -320,6 +320,22 @@ pub struct WaitFrame {
     pub reasons: Vec<ReasonFrame>,
     /// The positions of the steps that led to the wait, latest first.
     pub earlier: Vec<u64>,
+    /// True if something keeps each of a connecting client's servers from accepting it.
+    #[serde(skip)]
+    pub(crate) lacks_server: bool,
+}
+
+impl WaitFrame {
+    pub(super) fn new(host: Host) -> WaitFrame {
+        WaitFrame {
+            host,
+            path: None,
+            zxid: None,
+            reasons: Vec::new(),
+            earlier: Vec::new(),
+            lacks_server: false,
+        }
+    }
 }
 
 /// A statement about the present state.

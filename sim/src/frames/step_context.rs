@@ -4,7 +4,7 @@ use zablab_core::departure::Departure;
 use zablab_core::paxos::{Ballot, Stage};
 use zablab_core::sorted::SortedMap;
 use zablab_core::trace::{Event, Role};
-use zablab_core::types::{ServerId, Zxid};
+use zablab_core::types::{MonoTime, ServerId, Zxid};
 use zablab_core::view::TimerKind;
 use zablab_core::wire::election::Vote;
 use zablab_core::wire::quorum::PacketKind;
@@ -52,6 +52,8 @@ pub(super) struct PreviousState {
     pub(super) quorum: Option<QuorumProgress>,
     /// True if it had a quorum of votes, and waited for a better one.
     pub(super) is_deciding: bool,
+    /// The time at which a LOOKING server would try the other voters again.
+    pub(super) retry_at: Option<MonoTime>,
     pub(super) last_logged: Zxid,
     pub(super) last_durable: Zxid,
     pub(super) last_applied: Zxid,
@@ -82,6 +84,7 @@ impl PreviousState {
             vote: up.vote,
             quorum: up.tray.clone(),
             is_deciding: is_deciding(up),
+            retry_at: retry_time(up),
             last_logged: up.last_logged,
             last_durable: up.last_durable,
             last_applied: up.last_applied,
@@ -231,6 +234,10 @@ impl StepContext<'_> {
     pub(super) fn majority(&self, sid: ServerId, of: QuorumKind) -> Option<Quorum> {
         self.quorum_progress(sid, of).filter(|it| it.is_majority()).map(QuorumProgress::count)
     }
+}
+
+pub(super) fn retry_time(up: &ServerState) -> Option<MonoTime> {
+    up.timers.iter().find(|(kind, _)| *kind == TimerKind::Canvass).map(|(_, due)| *due)
 }
 
 fn is_deciding(up: &ServerState) -> bool {

@@ -27,7 +27,11 @@ pub(super) fn settled_writes(scene: &StepContext<'_>) -> Vec<Statement> {
                     Sentence::WriteLost { op, zxid, leader }
                 }
             }
-            _ => Sentence::WriteNeverProposed { op },
+            _ if !world.is_lost(write) => Sentence::WriteNeverProposed { op },
+            _ => match write.abandoned_at() {
+                Some((server, _)) => Sentence::WriteDropped { op, server },
+                None => Sentence::WriteUndelivered { op },
+            },
         };
         append(&mut outcomes, about(scene, write, sentence));
         if let Some(answer) = answer_to(scene, write) {

@@ -47,12 +47,13 @@ macro_rules! summaries {
             ServersStart, ServersCrash, LeaderCrashes, LeaderCrashesWriting, ElectionAfterClose,
             ElectionAfterTimeout, QuorumWaits, QuorumAbandoned, ZxidStartsEpoch, EpochBeatsZxid,
             Wins, LosesByEpoch, LosesByZxid, LosesById, NewEpoch, Discards, Persisted, IsChosen,
-            AcceptanceIsPromise, IsBlocked, IsHeld, AwaitedAnswer, PassesPartition, TakesNoPart,
+            AcceptanceIsPromise, IsBlocked, IsHeld, AwaitedAnswer, AwaitedPaused, AwaitedCutOff,
+            AwaitedLeader, ElectionRetried, PassesPartition, TakesNoPart,
             SessionKept, SessionMoved, VotesForDown, VotesForCutOff, CountsOldAcks,
             WriteKept, WriteLost,
             GotConnectionLoss, HasNoAnswer, WriteOnDisks, WriteOnNoDisk, WriteNotProposed,
             ResumedInTime,
-            WriteNeverProposed, WriteUnanswered, SessionEnded,
+            WriteNeverProposed, WriteUndelivered, WriteDropped, WriteUnanswered, SessionEnded,
             AllServe, SomeServe, SomeServePromptly, WritesDelayed,
             DisksFailing, Unavailable, VotesMissing, AwaitsVotes, AwaitsBetterVote,
             AwaitsLeaderVote, AwaitsAnyLeader, AwaitsDisk, AwaitsFollowers, LeadsWithoutQuorum,
@@ -425,9 +426,11 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
 
         // Sessions, watches and reads.
         S::ClientRejected { .. } => now?.clients.len() <= was?.clients.len(),
-        S::ExpiryProposed { client } => leads && it.closes(session_of(after, client))?,
-        S::ExpiryProposedOld { client } => {
-            leads && it.closes(None)? && session_of(after, client).is_some()
+        S::ExpiryProposed { client, zxid } => {
+            leads && it.closes(session_of(after, client))? && it.appends(zxid)?
+        }
+        S::ExpiryProposedOld { client, zxid } => {
+            leads && it.closes(None)? && it.appends(zxid)? && session_of(after, client).is_some()
         }
         S::ExpiryNotProposed { client } => {
             leads

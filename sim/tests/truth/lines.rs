@@ -113,6 +113,7 @@ fn check_verdicts(name: &str, frames: &[Frame], transcript: &Transcript, values:
                 S::Committed { .. } | S::CommittedByOwnAck { .. } | S::ResultZxid { .. } => true,
                 S::WriteKept { .. } | S::WriteUnanswered { .. } => true,
                 S::WriteLost { .. } | S::WriteNeverProposed { .. } => false,
+                S::WriteUndelivered { .. } | S::WriteDropped { .. } => false,
                 _ => continue,
             };
             assert_eq!(claims_commit, is_committed, "{name}: {statement:?}");
@@ -162,4 +163,21 @@ fn a_request_is_told_after_the_one_that_led_to_it() {
         ["proposed", "committed"].into_iter().find(|start| key.starts_with(start))
     });
     assert_eq!(steps.collect::<Vec<_>>(), ["proposed", "committed"].repeat(3));
+}
+
+#[test]
+fn each_of_several_simultaneous_repairs_is_told() {
+    for faults in [
+        "pause 1,2 for 3s",
+        "crash 1,2 for 3s",
+        "block-port 1,2 election for 3s",
+        "pause 1 for 3s\ncrash 2 for 3s",
+    ] {
+        let text = format!("zablab script 2\ngiven established\n{faults}\nadvance 3s\n");
+        let parsed = zablab_sim::script::parse(&text).expect("the script is valid");
+        let transcript = Transcript::from_script(&parsed).expect("the script runs");
+        let last = transcript.lines.last().expect("the repairs have a line");
+        let hosts = BTreeSet::from_iter(last.statements.iter().filter_map(|it| it.host));
+        assert_eq!(hosts.len(), 2, "{faults}: {last:?}");
+    }
 }

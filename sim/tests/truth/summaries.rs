@@ -114,6 +114,21 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             .iter()
             .any(|it| (&it.kind, it.to) == (packet, to) && held(after).contains(&it.id)),
         S::AwaitedAnswer { .. } => server_of(before, host).is_none(),
+        S::AwaitedPaused { server } => {
+            it.past.faults.contains(&Fault::Pause { host: Server(server) })
+        }
+        S::AwaitedCutOff { server } => it.past.faults.iter().any(|fault| {
+            matches!(*fault, Fault::Partition { a, b } | Fault::PartitionOneWay { from: a, to: b }
+                if [a, b].contains(&host) && [a, b].contains(&Server(server)))
+        }),
+        S::AwaitedLeader { server, leader } => it.past.order.iter().any(|sent| {
+            (&*sent.kind, sent.from, sent.to) == ("REVALIDATE", Server(server), Server(leader))
+        }),
+        S::ElectionRetried { seconds } => {
+            let fired = timer(before, sid, TimerKind::Canvass)?;
+            let next = timer(after, sid, TimerKind::Canvass)?;
+            is_looking && fired < next && next.0 - after.now().0 <= micros(seconds) * 11 / 10
+        }
         S::PassesPartition { server } => {
             let is_cut = |other| net.is_link_blocked(Server(server), Server(other));
             server_of(after, host)? == server && after.nodes().any(|(other, _)| is_cut(other))
@@ -137,7 +152,14 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::WriteLost { ref op, zxid, leader } => is_called(op) && is_lost(leader, zxid),
         S::WriteUnanswered { ref op, zxid } => is_called(op) && it.is_committed(zxid),
         // `lines.rs` checks that such a write is in no log.
-        S::WriteNeverProposed { ref op } | S::WriteNotProposed { ref op } => is_called(op),
+        S::WriteNotProposed { ref op } | S::WriteUndelivered { ref op } => is_called(op),
+        S::WriteNeverProposed { ref op } => {
+            is_called(op) && after.nodes().any(|(sid, _)| has_role(sid, Role::Leading))
+        }
+        S::WriteDropped { ref op, server } => {
+            is_called(op)
+                && it.past.order.iter().any(|it| (it.from, it.to) == (host, Server(server)))
+        }
         S::ResumedInTime => {
             let is_following =
                 |(other, _)| after.view(other).is_some_and(|it| it.leader == Some(sid));

@@ -18,7 +18,7 @@ use crate::simulation::fault::Fault;
 use crate::simulation::ids::Host;
 use crate::simulation::step::Step;
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::simulation::world::history::{Attempt, Instant, PendingWrite, WriteProgress};
+use crate::simulation::world::history::{Attempt, Instant, PendingWrite, Silence, WriteProgress};
 
 /// A step, with what its frame says.
 pub(in crate::frames) struct NarratedStep<'a> {
@@ -77,8 +77,8 @@ fn batch_of(scene: &StepContext<'_>, sid: ServerId, event: &Event) -> Option<Bat
 /// Returns the caption of a fault or a call. `errors` are those that it causes at once.
 pub(super) fn of_action(it: &NarratedStep<'_>, errors: Vec<Statement>) -> Vec<Statement> {
     let NarratedStep { scene, step, narration, .. } = *it;
-    let mut caption = Vec::new();
-    if !narration.iter().any(is_critical) {
+    let mut caption = simultaneous_repairs(it);
+    if caption.is_empty() && !narration.iter().any(is_critical) {
         caption.extend(scene.events.iter().filter_map(|event| start_or_crash(it, event)));
         if caption.is_empty() {
             caption.extend(first_event(it).or_else(|| client_partition(scene, step)));
@@ -93,6 +93,33 @@ pub(super) fn of_action(it: &NarratedStep<'_>, errors: Vec<Statement>) -> Vec<St
     let errors: Vec<Statement> = errors.into_iter().filter(|it| !states(&caption, it)).collect();
     for statement in errors.into_iter().chain(stopped).chain(remarks(it)) {
         append(&mut caption, statement);
+    }
+    caption
+}
+
+/// One step repairs all temporary faults that end at the same time. Returns nothing for a single
+/// repair, and for a partition's, whose links get one sentence.
+fn simultaneous_repairs(it: &NarratedStep<'_>) -> Vec<Statement> {
+    if *it.step != Step::Planned {
+        return Vec::new();
+    }
+    let is_repair = |index: usize| {
+        matches!(
+            it.scene.events[index].what,
+            EventKind::FaultInjected(_) | EventKind::Started { .. }
+        )
+    };
+    let repairs = it.of_events.iter().filter(|(index, _)| is_repair(*index));
+    // Equal sentences are said once for all their hosts, so each needs its own.
+    let with_host = |it: &Statement| Statement { host: it.hosts().first().copied(), ..it.clone() };
+    let mut caption: Vec<Statement> = repairs.map(|(_, statement)| with_host(statement)).collect();
+    let is_heal = |it: &Statement| matches!(it.sentence, Sentence::LinkHealed { .. });
+    if caption.len() == 1 || caption.iter().all(is_heal) {
+        return Vec::new();
+    }
+
+    for alarm in it.narration.iter().filter(|it| is_critical(it)) {
+        append(&mut caption, alarm.clone());
     }
     caption
 }
@@ -148,7 +175,10 @@ pub(super) fn of_decision(
             }
         }
     }
-    if matches!(kind, K::Forward | K::Proposal | K::Log | K::Commit | K::Ballot | K::Answer) {
+    if matches!(
+        kind,
+        K::Forward | K::Proposal | K::Expiry | K::Log | K::Commit | K::Ballot | K::Answer
+    ) {
         caption.extend(stopped_messages(it));
     }
     caption.extend(remarks(it));
@@ -356,9 +386,15 @@ fn explain_move(
     mut caption: Vec<Statement>,
 ) -> Vec<Statement> {
     let net = scene.world.net();
-    if let Some(Attempt { server, from, to }) = scene.world.history().of(client).unanswered {
-        let seconds = whole_seconds(from, to);
-        caption.insert(0, Sentence::AwaitedAnswer { server, seconds }.at(client));
+    if let Some(Attempt { server, from, to, silence }) = scene.world.history().of(client).unanswered
+    {
+        let wait = Sentence::AwaitedAnswer { server, seconds: whole_seconds(from, to) };
+        let cause = silence.map(|silence| match silence {
+            Silence::Paused => Sentence::AwaitedPaused { server },
+            Silence::CutOff => Sentence::AwaitedCutOff { server },
+            Silence::LacksLeader(leader) => Sentence::AwaitedLeader { server, leader },
+        });
+        caption.splice(..0, [wait].into_iter().chain(cause).map(|it| it.at(client)));
     }
 
     let blocked_for = |host| {

@@ -41,6 +41,9 @@ pub(in crate::frames) fn decide(it: &NarratedStep<'_>) -> Option<(Decision, Vec<
     found.extend(elections::new_quorum(scene).map(|(candidate, statement)| {
         (BeatKind::VoteQuorum, About::Candidate(candidate), statement)
     }));
+    found.extend(
+        elections::late_retry(scene, step).map(|it| (BeatKind::Other, About::Anything, it)),
+    );
     let discards = it.discards.iter().filter_map(captions::of_discard);
     found.extend(discards.map(|it| (BeatKind::History, About::Anything, it)));
 
@@ -56,7 +59,7 @@ pub(in crate::frames) fn decide(it: &NarratedStep<'_>) -> Option<(Decision, Vec<
     Some((Decision { kind, about, host, is_by_timer }, captions::unless_own(caption, narration)))
 }
 
-fn action_kind(step: &Step) -> Option<BeatKind> {
+pub(crate) fn action_kind(step: &Step) -> Option<BeatKind> {
     match step {
         Step::Act { .. } | Step::Ask { .. } | Step::AskPhase { .. } => Some(BeatKind::Call),
         Step::Fault(_) | Step::TemporaryFault { .. } | Step::Planned => Some(BeatKind::Fault),

@@ -1,18 +1,21 @@
 //! Finds the decisions of an election, and explains those that are surprising.
 
 use zablab_core::config::ElectionAlg;
-use zablab_core::limits::FINALIZE_WAIT_MS;
+use zablab_core::limits::{FINALIZE_WAIT_MS, NOTIFICATION_INTERVAL_MAX_MS};
 use zablab_core::trace::{Event, Role, VoteOutcome, VoteReason};
 use zablab_core::types::{ServerId, Zxid};
 use zablab_core::wire::election::Vote;
 
+use super::SETTLED_MS;
+use crate::frames::ensemble::is_quorum;
 use crate::frames::faults::can_communicate;
 use crate::frames::frame::{QuorumKind, QuorumSlotState};
 use crate::frames::overview::VoteField;
-use crate::frames::sentence::{Sentence, Statement};
-use crate::frames::step_context::StepContext;
+use crate::frames::sentence::{Decimal, Sentence, Statement};
+use crate::frames::step_context::{StepContext, retry_time};
 use crate::frames::votes::{first_difference, vote_for_self, vote_sort_key};
 use crate::simulation::ids::Host;
+use crate::simulation::step::Step;
 use crate::simulation::trace::EventKind;
 
 /// Returns the candidate to which an event has switched a voter's vote, if that vote will last.
@@ -94,6 +97,31 @@ pub(super) fn new_quorum(scene: &StepContext<'_>) -> Option<(ServerId, Statement
         };
         Some((leader, sentence.at(host)))
     })
+}
+
+/// Returns the sentence for a LOOKING server that has long waited for its timer, although a quorum
+/// is within reach. Nothing else explains why it rejoins late after a repair.
+pub(super) fn late_retry(scene: &StepContext<'_>, step: &Step) -> Option<Statement> {
+    let Step::Tick { host: host @ Host::Server(sid) } = *step else { return None };
+    let world = scene.world;
+    let has_fired = scene.before.get(&sid)?.retry_at? <= world.now();
+    // The timer has just been doubled.
+    let was_long = retry_time(scene.up(sid)?)? >= world.now().plus_ms(2 * SETTLED_MS);
+    if !has_fired || !was_long || world.config().timing.election != ElectionAlg::Fast {
+        return None;
+    }
+
+    // Between failed attempts to join or lead, the failure is the reason for the wait.
+    if world.history().of(host).failed_attempts > 0 {
+        return None;
+    }
+
+    let is_within_reach = |other: &ServerId| can_communicate(world, sid, *other);
+    let reachable: Vec<ServerId> = scene.servers.keys().copied().filter(is_within_reach).collect();
+    if !is_quorum(world, &reachable) {
+        return None;
+    }
+    Some(Sentence::ElectionRetried { seconds: Decimal(NOTIFICATION_INTERVAL_MAX_MS, 3) }.at(host))
 }
 
 /// Returns what a learner would not expect of a sentence about a vote.

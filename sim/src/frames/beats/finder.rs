@@ -45,8 +45,8 @@ struct State {
     lines_before: Lines,
     /// What a transcript says about the current situation.
     at_rest: Arc<[Statement]>,
-    /// The time of its last change, and what it said before that time.
-    earlier: (MonoTime, Arc<[Statement]>),
+    /// The same before the current action, whose first steps already change the situation.
+    before_action: Arc<[Statement]>,
     /// The caption of the current situation.
     outcome: Arc<[Statement]>,
     has_waits: bool,
@@ -80,7 +80,12 @@ impl BeatFinder {
             Arc::make_mut(&mut self.0).add_decision(frame, decision, caption)
         });
         if let Some(situation) = &frame.situation {
-            self.update_situation(frame.at_us, situation);
+            self.update_situation(situation);
+        }
+        let is_part_of_action = frame.decision.is_some() && frame.summary.is_none();
+        let has_begun = frame.position > 0;
+        if has_begun && !is_part_of_action && !Arc::ptr_eq(&self.0.before_action, &self.0.at_rest) {
+            Arc::make_mut(&mut self.0).before_action = Arc::clone(&self.0.at_rest);
         }
         if beat.is_none()
             && let Some(arrival) = &frame.arrival
@@ -95,14 +100,10 @@ impl BeatFinder {
 
     /// Observes a step that decides nothing, and returns true if it begins a wait.
     pub(crate) fn begins_wait(&mut self, at: MonoTime) -> bool {
-        let State { news, outcome, has_waits, stated, .. } = &*self.0;
-        let has_settled = match news {
-            Some(news) => at >= news.plus_ms(SETTLED_MS),
-            None => stated.is_none(),
-        };
+        let State { outcome, has_waits, stated, .. } = &*self.0;
         let is_stated = stated.as_ref().is_some_and(|(it, _)| Arc::ptr_eq(it, outcome));
         // Paxos has no situation.
-        if !has_settled || outcome.is_empty() || (is_stated && !has_waits) {
+        if !self.has_settled(at) || outcome.is_empty() || (is_stated && !has_waits) {
             return false;
         }
 
@@ -111,6 +112,14 @@ impl BeatFinder {
         state.last = None;
         state.stated = Some((Arc::clone(&state.outcome), at));
         true
+    }
+
+    /// Returns true if a wait can begin at this time, depending on the situation.
+    pub(crate) fn has_settled(&self, at: MonoTime) -> bool {
+        match self.0.news {
+            Some(news) => at >= news.plus_ms(SETTLED_MS),
+            None => self.0.stated.is_none(),
+        }
     }
 
     /// Returns what a transcript says about the current situation.
@@ -141,13 +150,10 @@ impl BeatFinder {
         }
     }
 
-    fn update_situation(&mut self, at: MonoTime, situation: &SituationFrame) {
+    fn update_situation(&mut self, situation: &SituationFrame) {
         let state = Arc::make_mut(&mut self.0);
         state.has_waits = !situation.waits.is_empty();
-        let previous = std::mem::replace(&mut state.at_rest, situation.at_rest().into());
-        if state.earlier.0 != at {
-            state.earlier = (at, previous);
-        }
+        state.at_rest = situation.at_rest().into();
         if *state.outcome == *situation.outcome {
             return;
         }
@@ -176,6 +182,11 @@ impl State {
         decision: Decision,
         caption: &[Statement],
     ) -> Option<BeatFrame> {
+        let known_omitted = self.repetitions.without_known_explanations(caption);
+        if known_omitted.is_empty() {
+            return None;
+        }
+
         let at = frame.at_us;
         let action_name = if is_action(decision.kind) { action_name(frame) } else { None };
         let continued =
@@ -192,14 +203,17 @@ impl State {
         if continued.is_none() {
             self.lines_before = self.lines.clone();
         }
-        let known_omitted = self.repetitions.without_known_explanations(caption);
         let is_repeated = self.repetitions.add(at, decision.kind, caption);
         let part = Beat {
             decision,
             since: at,
             start: frame.position,
             position: frame.position,
-            rested: self.rested_before(at),
+            rested: if self.last.is_none() {
+                Arc::clone(&self.before_action)
+            } else {
+                Arc::default()
+            },
             action_name,
             hosts: Vec::from_iter(decision.host),
             caption: known_omitted,
@@ -240,15 +254,6 @@ impl State {
         };
         self.last = Some(Arc::new(beat));
         Some(found)
-    }
-
-    /// The first steps of an action, such as a partition, already change the situation.
-    fn rested_before(&self, at: MonoTime) -> Arc<[Statement]> {
-        match &self.earlier {
-            _ if self.last.is_some() => Arc::default(),
-            (changed_at, earlier) if *changed_at == at => Arc::clone(earlier),
-            _ => Arc::clone(&self.at_rest),
-        }
     }
 
     /// Notes a decision. Returns true if other servers have just made the same one.

@@ -33,6 +33,11 @@ impl LineLog {
         });
     }
 
+    /// Returns true if the situation at this time can affect the lines, even without an action.
+    pub(crate) fn needs_situation(&self, at: MonoTime) -> bool {
+        self.finder.has_settled(at)
+    }
+
     /// Returns the last line, which states the current situation.
     pub(crate) fn at_rest(&self) -> &[Statement] {
         self.finder.at_rest()

@@ -21,6 +21,7 @@ use super::message_id::MessageId;
 use super::sentence::Statement;
 pub(super) use captions::NarratedStep;
 pub(super) use causes::arrival;
+pub(crate) use decisions::action_kind;
 pub(super) use decisions::decide;
 pub(crate) use finder::BeatFinder;
 pub(crate) use line_log::LineLog;

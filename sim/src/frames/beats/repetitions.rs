@@ -30,7 +30,9 @@ impl Repetitions {
         let is_known = |it: &Statement| {
             matches!(
                 it.sentence,
-                Sentence::ZxidStartsEpoch { .. } | Sentence::EpochBeatsZxid { .. }
+                Sentence::ZxidStartsEpoch { .. }
+                    | Sentence::EpochBeatsZxid { .. }
+                    | Sentence::ElectionRetried { .. }
             ) && self.has_seen(it)
         };
         caption.iter().filter(|it| !is_known(it)).cloned().collect()

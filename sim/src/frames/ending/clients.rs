@@ -5,9 +5,8 @@ use zablab_core::wire::client::Request;
 use super::repetitions::separate_repetitions;
 use super::{HarmKind, Query, State, general, lasting_obstacles, offline, seconds};
 use crate::frames::frame::QuorumKind;
-use crate::frames::overview::{EndingFrame, WaitFrame};
+use crate::frames::overview::EndingFrame;
 use crate::frames::sentence::{Operation, Sentence, Statement};
-use crate::frames::situation::lacks_usable_server;
 use crate::simulation::client::Call;
 use crate::simulation::ids::Host;
 use crate::simulation::world::history::WriteProgress;
@@ -59,11 +58,10 @@ pub(super) fn refused_sessions(state: &State<'_>) -> Vec<EndingFrame> {
         let host = client.host;
         let Some(refusals) = world.history().of(host).refusals else { continue };
         let Some(wait) = state.wait_of(host) else { continue };
-        let is_trying = is_trying_in_vain(state, wait);
         let is_lasting = refusals.last_at.0 - refusals.first_at.0 >= STUCK_US;
 
         let mut obstacles = lasting_obstacles(wait);
-        if is_trying && is_lasting && obstacles.iter().any(|it| is_refusal(&it.sentence)) {
+        if wait.lacks_server && is_lasting && obstacles.iter().any(|it| is_refusal(&it.sentence)) {
             obstacles.extend(only_server(state, host));
             let harm = Sentence::SessionRefused.at(host);
             let since = offline::since(state, host)
@@ -73,13 +71,6 @@ pub(super) fn refused_sessions(state: &State<'_>) -> Vec<EndingFrame> {
         }
     }
     endings
-}
-
-/// A client that is trying a failed server may still get a connection from its next one.
-fn is_trying_in_vain(state: &State<'_>, wait: &WaitFrame) -> bool {
-    let Host::Client(id) = wait.host else { return false };
-    wait.reasons.iter().any(|it| it.item.sentence == Sentence::AwaitsServer)
-        && lacks_usable_server(state.scene, state.ensemble, id)
 }
 
 /// Says that a client cannot fail over, if the ensemble serves and the client knows one server.
@@ -196,9 +187,8 @@ pub(super) fn lost_connections(state: &State<'_>) -> Vec<EndingFrame> {
         }
 
         let Some(wait) = state.wait_of(host) else { continue };
-        let is_trying = is_trying_in_vain(state, wait);
         let mut obstacles = lasting_obstacles(wait);
-        if is_trying && !obstacles.is_empty() {
+        if wait.lacks_server && !obstacles.is_empty() {
             obstacles.extend(only_server(state, host));
             let was_connected = history.interrupted.is_some();
             let harm =

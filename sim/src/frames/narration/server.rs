@@ -219,17 +219,19 @@ fn session_timed_out(scene: &StepContext<'_>, sid: ServerId, session: SessionId)
     };
 
     // The request waits if the leader's pipeline is stalled, or its disk is far behind.
-    let is_proposal = |event: &Event| {
-        matches!(*event, Event::Proposed { session: of, op, .. }
-            if of == session && op == OpCode::CloseSession.to_wire())
-    };
+    let proposed = scene.core_events(Host::Server(sid)).find_map(|event| match *event {
+        Event::Proposed { session: of, op, zxid, .. }
+            if of == session && op == OpCode::CloseSession.to_wire() =>
+        {
+            Some(zxid)
+        }
+        _ => None,
+    });
     let client = Host::Client(id);
-    if !scene.has_event(Host::Server(sid), &is_proposal) {
-        return Summary(S::ExpiryNotProposed { client });
-    }
+    let Some(zxid) = proposed else { return Summary(S::ExpiryNotProposed { client }) };
     Summary(match scene.clients.get(&id).and_then(|client| client.session) {
-        Some(current) if current != session => S::ExpiryProposedOld { client },
-        _ => S::ExpiryProposed { client },
+        Some(current) if current != session => S::ExpiryProposedOld { client, zxid },
+        _ => S::ExpiryProposed { client, zxid },
     })
 }
 

@@ -235,8 +235,8 @@ sentences! {
     }
     Session {
         ClientRejected { why: Diagnostic } = "client.rejected", Normal, Decisive(Clients);
-        ExpiryProposed { client: Host } = "session.expired", Major, Decisive(Any);
-        ExpiryProposedOld { client: Host } = "session.expired.old", Major, Decisive(Any);
+        ExpiryProposed { client: Host, zxid: Zxid } = "session.expired", Major, Decisive(Any);
+        ExpiryProposedOld { client: Host, zxid: Zxid } = "session.expired.old", Major, Decisive(Any);
         ExpiryNotProposed { client: Host } = "session.expired.unproposed", Major, Decisive(Any);
         ExpiryStarted { session as "client": SessionId } = "expiry.started", Major, Decisive(Any);
         SilentSessionRestarted { client: Host } = "session.restarted", Normal, Skipped;
@@ -415,6 +415,10 @@ sentences! {
         IsBlocked { packet: String, to: Host } = "phase.blocked", Major, Skipped;
         IsHeld { packet: String, to: Host } = "phase.held", Major, Skipped;
         AwaitedAnswer { server: ServerId, seconds: Decimal } = "phase.unanswered", Major, Skipped;
+        AwaitedPaused { server: ServerId } = "phase.unanswered.paused", Major, Skipped;
+        AwaitedCutOff { server: ServerId } = "phase.unanswered.cut.off", Major, Skipped;
+        AwaitedLeader { server: ServerId, leader: ServerId } = "phase.unanswered.leader", Major, Skipped;
+        ElectionRetried { seconds: Decimal } = "phase.retry", Major, Skipped;
         PassesPartition { server: ServerId } = "phase.passes.partition", Major, Skipped;
         TakesNoPart { leader: ServerId } = "phase.cut.off", Major, Skipped;
         VotesForDown { leader: ServerId } = "phase.candidate.down", Major, Skipped;
@@ -426,6 +430,8 @@ sentences! {
         ResumedInTime = "phase.resumed", Major, Skipped;
         WriteLost { op: Operation, zxid: Zxid, leader: ServerId } = "phase.write.lost", Major, Skipped;
         WriteNeverProposed { op: Operation } = "phase.write.unproposed", Major, Skipped;
+        WriteUndelivered { op: Operation } = "phase.write.undelivered", Major, Skipped;
+        WriteDropped { op: Operation, server: ServerId } = "phase.write.dropped", Major, Skipped;
         WriteUnanswered { op: Operation, zxid: Zxid } = "phase.write.unanswered", Major, Skipped;
         GotConnectionLoss = "phase.write.told", Major, Skipped;
         HasNoAnswer = "phase.write.untold", Major, Skipped;

@@ -10,9 +10,7 @@ use zablab_core::wire::client::OpCode;
 use super::obstacles::Obstacles;
 use super::{Relevance, Wait, WaitFrame, servers};
 use crate::frames::frame::QuorumKind;
-use crate::frames::overview::EnsembleFrame;
 use crate::frames::sentence::{Group, Operation, Sentence};
-use crate::frames::step_context::StepContext;
 use crate::simulation::client::Client;
 use crate::simulation::ids::{ClientId, Host};
 use crate::simulation::world::history::WriteProgress;
@@ -36,7 +34,8 @@ pub(super) fn explain(
         SessionState::Connecting if client.real.is_some() => return None,
         SessionState::Connecting if client.away => (true, Sentence::StaysDisconnected),
         SessionState::Connecting => {
-            (add_unusable_servers(id, client, obstacles), Sentence::AwaitsServer)
+            frame.lacks_server = add_unusable_servers(id, client, obstacles);
+            (frame.lacks_server, Sentence::AwaitsServer)
         }
         SessionState::Connected { .. } | SessionState::ConnectedReadOnly { .. } => {
             let server = scene.clients.get(&id)?.server?;
@@ -61,16 +60,6 @@ fn needs_slow_voter(server: ServerId, known: &Obstacles<'_>) -> bool {
         servers::add_missing_followers(leader, &mut obstacles);
     }
     obstacles.has_slowdown()
-}
-
-/// Returns true if something keeps each of a client's servers from accepting it.
-pub(in crate::frames) fn lacks_usable_server(
-    scene: &StepContext<'_>,
-    ensemble: &EnsembleFrame,
-    id: ClientId,
-) -> bool {
-    let mut obstacles = Obstacles::new(scene, ensemble);
-    scene.world.client(id).is_some_and(|client| add_unusable_servers(id, client, &mut obstacles))
 }
 
 /// Adds why none of a client's servers can accept it, and returns true. If one can, this only

@@ -18,7 +18,6 @@ use super::step_context::StepContext;
 use super::verdicts;
 use crate::simulation::ids::Host;
 use crate::simulation::world::World;
-pub(super) use clients::lacks_usable_server;
 pub(super) use obstacles::{Obstacles, why_down};
 pub(super) use quorum_rule::{explain_quorum_rule, has_equal_votes};
 pub(super) use retry_loop::explain_loop;
@@ -55,8 +54,7 @@ pub(super) fn situation(
     let mut best = (Relevance::Routine, Reverse(0));
     for host in servers.chain(scene.clients.keys().map(|id| Host::Client(*id))) {
         let mut obstacles = Obstacles::new(scene, ensemble);
-        let mut frame =
-            WaitFrame { host, path: None, zxid: None, reasons: Vec::new(), earlier: Vec::new() };
+        let mut frame = WaitFrame::new(host);
         let wait = match host {
             Host::Server(sid) => servers::explain(sid, &mut obstacles),
             Host::Client(id) => clients::explain(id, &mut obstacles, &mut frame),

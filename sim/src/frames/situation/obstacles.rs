@@ -262,19 +262,23 @@ impl<'a> Obstacles<'a> {
         let lacks_snapshot = world.snapshot_jobs(learner).is_some_and(|jobs| jobs.lacks_snapshot);
 
         // A leader's own snapshot comes before the transfer, and has an initLimit to itself.
-        let (sid, work) = if size.duration_us(SnapshotWork::Lead) >= limit_us {
-            (leader, SnapshotWork::Lead)
-        } else if lacks_snapshot && size.duration_us(SnapshotWork::Receive) >= limit_us {
-            (learner, SnapshotWork::Receive)
-        } else {
+        let mut oversized = vec![(leader, SnapshotWork::Lead)];
+        if lacks_snapshot {
+            oversized.push((learner, SnapshotWork::Receive));
+        }
+        oversized.retain(|(_, work)| size.duration_us(*work) >= limit_us);
+        if oversized.is_empty() {
             return;
-        };
+        }
+
         if !self.found.iter().any(|(it, _)| matches!(it.sentence, Sentence::CauseInitLimit { .. }))
         {
             let seconds = Decimal(limit_us, 6);
             self.add(Sentence::CauseInitLimit { seconds }.at(Host::Server(leader)), None);
         }
-        self.add_snapshot_time(sid, work);
+        for (sid, work) in oversized {
+            self.add_snapshot_time(sid, work);
+        }
     }
 
     /// Adds the work on a snapshot that a server is waiting for.

@@ -42,11 +42,13 @@ pub(super) fn explain(sid: ServerId, obstacles: &mut Obstacles<'_>) -> Option<Wa
     Some((relevance, Some(sentence)))
 }
 
-/// Returns true if nothing is in flight on a server's connections to a kind of port.
+/// Returns true if nothing is about to arrive on a server's connections to a kind of port.
 fn is_quiet(world: &World, sid: ServerId, port: PortKind) -> bool {
     half_connections(world).all(|(half, link)| {
         let is_own = [link.opener.host, link.acceptor.host].contains(&Host::Server(sid));
-        !is_own || link.port != port || link.in_flight(half.to).next().is_none()
+        let (from, to) = (link.end(half.to.other()).host, link.end(half.to).host);
+        let is_stopped = || world.net().is_link_blocked(from, to) || world.net().is_paused(to);
+        !is_own || link.port != port || link.in_flight(half.to).next().is_none() || is_stopped()
     })
 }
 

@@ -12,9 +12,9 @@ use super::messages::Problem;
 use super::restore::from_recording;
 use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::run::{Branch, RecordedRun};
-use crate::frames::beats::{LineFrame, LineLog};
+use crate::frames::beats::{LineFrame, LineLog, action_kind};
 use crate::frames::sentence::Statement;
-use crate::frames::{ClientFateFrame, EndingFrame, Frame, merge_compound_actions};
+use crate::frames::{ClientFateFrame, EndingFrame, merge_compound_actions};
 use crate::runs::runner::play_unchecked;
 use crate::runs::saved_run::{build_recording, moves_to_cursor};
 use crate::script::syntax::ast::Script;
@@ -87,11 +87,7 @@ impl Transcript {
         let world = run.timeline.world();
         let is_paxos = world.config().acceptors().next().is_some();
         let mut names = Names::new(run.client_names(), is_paxos);
-        let mut lines = LineLog::default();
-        for_each_frame(&run, |frame| {
-            names.observe(frame);
-            lines.observe(frame);
-        });
+        let lines = lines_of(&run, &mut names);
 
         let (_, frames) = observe(world, true);
         let other_harms = frames.other_harms().to_vec();
@@ -117,23 +113,39 @@ impl Transcript {
     }
 }
 
-/// Visits the frames up to the current position. Those of a long run would not all fit in memory.
-fn for_each_frame(run: &InteractiveRun, mut visit: impl FnMut(&Frame)) {
+/// Reads the frames up to the current position. Those of a long run would not all fit in memory.
+fn lines_of(run: &InteractiveRun, names: &mut Names) -> LineLog {
     let timeline = &run.timeline;
     let end = timeline.position();
-    visit(&run.initial_frame());
+    let mut lines = LineLog::default();
+    let initial = run.initial_frame();
+    names.observe(&initial);
+    lines.observe(&initial);
 
-    let mut builder = run.frame_builder_at(timeline.origin(), 0).abridged();
+    let mut builder = run.frame_builder_at(timeline.origin(), 0).only_narrating();
+    let mut next_steps = timeline.steps(timeline.branch()).take(end).skip(1);
     let mut pending = Vec::new();
     timeline.replay(timeline.branch(), 0, end, |world, step, events| {
         let Some(step) = step else { return };
-        let frame = builder.frame_of_step(world, step, events);
+        let mut frame = builder.frame_of_step(world, step, events);
+
+        // The situation covers every client, so it is computed only where a line can state it.
+        let next = next_steps.next();
+        let is_before_action_or_end = next.is_none_or(|next| action_kind(next).is_some());
+        if is_before_action_or_end || lines.needs_situation(frame.at_us) {
+            frame.situation = builder.situation_without_harms(world);
+        }
+
         // The steps of one action are narrated together.
-        let is_complete = frame.action.is_none() || frame.position == end as u64;
+        let is_complete = frame.action.is_none() || next.is_none();
         pending.push(frame);
         if is_complete {
             merge_compound_actions(&mut pending, world.config());
-            pending.drain(..).for_each(|frame| visit(&frame));
+            for frame in pending.drain(..) {
+                names.observe(&frame);
+                lines.observe(&frame);
+            }
         }
     });
+    lines
 }

@@ -9,6 +9,8 @@ use zablab_core::types::{ConnId, Now, ServerId, WallMs};
 use zablab_core::wire::client::{Request, Response};
 
 use super::World;
+use super::availability::can_communicate;
+use super::history::Silence;
 use crate::simulation::client::Outcome;
 use crate::simulation::event_queue::QueueEntry;
 use crate::simulation::ids::{ClientId, Host};
@@ -224,6 +226,22 @@ impl World {
         self.mark_dirty(Host::Client(id));
     }
 
+    /// Returns the fault that keeps a server from answering a client's attempt to connect.
+    fn silence_towards(&self, id: ClientId) -> Option<Silence> {
+        let sid = self.history.attempted_server(id)?;
+        let (client, server) = (Host::Client(id), Host::Server(sid));
+        if self.net.is_paused(server) {
+            return Some(Silence::Paused);
+        }
+        if self.net.is_link_blocked(client, server) || self.net.is_link_blocked(server, client) {
+            return Some(Silence::CutOff);
+        }
+
+        let view = self.view(sid).filter(|view| view.serving)?;
+        let leader = view.leader.filter(|leader| *leader != sid)?;
+        if can_communicate(self, leader, sid) { None } else { Some(Silence::LacksLeader(leader)) }
+    }
+
     fn run_client_effect(&mut self, id: ClientId, effect: Effect) {
         let host = Host::Client(id);
         let Some(client) = self.clients.get_mut(&id) else { return };
@@ -243,7 +261,8 @@ impl World {
             },
             Effect::Disconnect { conn } => {
                 client.deferred_conn.take_if(|wanted| *wanted == conn);
-                self.history.on_giving_up(id, self.now);
+                let silence = self.silence_towards(id);
+                self.history.on_giving_up(id, self.now, silence);
                 self.net.close(self.now, host, conn);
             }
             Effect::Send { conn, frame } => _ = self.send(host, conn, vec![frame]),

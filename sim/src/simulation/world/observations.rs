@@ -115,7 +115,7 @@ impl World {
     }
 
     /// Returns true if nothing can take an abandoned write to a leader that would propose it.
-    fn is_lost(&self, write: &PendingWrite) -> bool {
+    pub(crate) fn is_lost(&self, write: &PendingWrite) -> bool {
         let Some((sid, step)) = write.abandoned_at() else {
             return write.is_undeliverable(&self.net);
         };

@@ -177,6 +177,16 @@ pub(crate) struct Attempt {
     pub(crate) server: ServerId,
     pub(crate) from: MonoTime,
     pub(crate) to: MonoTime,
+    pub(crate) silence: Option<Silence>,
+}
+
+/// The fault that kept a server from answering a client, when that client gave up.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Silence {
+    Paused,
+    CutOff,
+    /// It follows a leader that it cannot reach, and only a leader can confirm a session.
+    LacksLeader(ServerId),
 }
 
 impl HostHistory {
@@ -291,13 +301,18 @@ impl History {
         client.chosen = is_chosen.then_some(server);
     }
 
+    /// Returns the server to which a client is trying to connect.
+    pub(super) fn attempted_server(&self, id: ClientId) -> Option<ServerId> {
+        self.of(Host::Client(id)).attempt.map(|(server, _)| server)
+    }
+
     /// Notes that a client closes a connection by its own decision.
-    pub(super) fn on_giving_up(&mut self, id: ClientId, to: MonoTime) {
+    pub(super) fn on_giving_up(&mut self, id: ClientId, to: MonoTime, silence: Option<Silence>) {
         let client = self.of_mut(Host::Client(id));
         if let Some((server, from)) = client.attempt.take()
             && to >= from.plus_ms(UNANSWERED_MS)
         {
-            client.unanswered = Some(Attempt { server, from, to });
+            client.unanswered = Some(Attempt { server, from, to, silence });
         }
     }
 
