@@ -17,6 +17,10 @@ test("a run begins at its first action, and keeps its chosen stops everywhere", 
   await button("Present").click();
   await button(/^Step 1\//).waitFor();
   await page.getByText("S3, the leader, crashes.").first().waitFor();
+  await button(/^Next$/).click();
+  await button(/^Step 2\//).waitFor();
+  await page.keyboard.press("PageUp");
+  await button(/^Step 1\//).waitFor();
   await page.keyboard.press("PageDown");
   await button(/^Step 2\//).click();
   await page.getByRole("menuitem", { name: "Choose the steps…" }).click();

@@ -39,10 +39,9 @@
   onDestroy(() => task?.abort());
 </script>
 
-<div inert={task !== null}><StopList {stops} bind:dropped /></div>
 <div class="flex-row">
   <button
-    class="button"
+    class="button primary"
     disabled={task !== null || count === 0 || count > LINES_MAX}
     onclick={save}
   >
@@ -56,6 +55,7 @@
   {/if}
 </div>
 {#if error}<p class="text-danger" role="alert">{error}</p>{/if}
+<div inert={task !== null}><StopList {stops} bind:dropped /></div>
 
 <style>
   .flex-row {

@@ -52,6 +52,8 @@ export async function exportGif(
       const context = await rasterize(image, fonts, 1);
       gif.add(context.getImageData(0, 0, image.width, image.height), still.ms);
       onprogress((index + 1) / stills.length);
+      // Decoding an image need not let the page paint, or handle a click on Cancel.
+      await new Promise((resolve) => setTimeout(resolve));
     }
     return gif.finish();
   }

@@ -77,6 +77,9 @@
 
 {#if isReady && all.length > 0}
   <Menu {label} align="end" {items}>{#snippet trigger()}{label}{/snippet}</Menu>
+  <button class="button primary" aria-keyshortcuts="PageDown" onclick={next}>
+    {t("stops.next")}
+  </button>
 {/if}
 {#if isChoosing}
   <Dialog title={t("stops.title")} onclose={() => (isChoosing = false)}>
