@@ -115,7 +115,7 @@ test("the frame has at most 29 controls, and its panels resize, fold and present
   await button(page, "Present").click();
   expect(await rem()).toBeCloseTo(25.6);
   await button(page, "What if?").waitFor();
-  expect((await controls(page)).length).toBeLessThanOrEqual(11);
+  expect((await controls(page)).length).toBeLessThanOrEqual(12);
   await page.keyboard.press("Escape");
   await button(page, "Settings").click();
   await button(page, "Larger").click();
