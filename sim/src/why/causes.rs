@@ -152,8 +152,8 @@ impl Evidence<'_> {
         if unexplained.is_empty() { places } else { Vec::new() }
     }
 
-    /// Returns true if leaving out a cause helps about as much as leaving out its enabler. Otherwise
-    /// the enabler does harm of its own.
+    /// Returns true if leaving out a cause helps about as much as leaving out its enabler.
+    /// Otherwise the enabler does harm of its own.
     fn accounts_for(&self, cause: &Cause, enabler: usize) -> bool {
         let readings = self.reading_without(&[enabler]).zip(self.reading_without(&cause.parts));
         readings.is_some_and(|(enabler, cause)| !enabler.is_much_less_than(cause))

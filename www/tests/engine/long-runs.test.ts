@@ -259,3 +259,16 @@ describe("the cost of opening a link", () => {
     expect(frames).toBeLessThan(0.4);
   });
 });
+
+test("the beats of a burst of writes do not repeat all its messages at each step", () => {
+  const core = Core.forPage();
+  const ask = (request: Request): Done => core.handle({ v: 1, id: 1, ...request }) as Done;
+  const start = `${SCRIPT_HEADER}\ngiven established\nc1: connect 1\nadvance 1s`;
+  const writes = Array.from({ length: 100 }, (_, index) => `c1: create /n${index}`);
+  const { length } = ask({ do: "open", played: [start, ...writes, "advance 1s"].join("\n") }).view;
+
+  const { frames } = ask({ do: "frames", branch: 0, from: 0, to: Math.min(length, 500) });
+  const mostCauses = Math.max(...frames.map(({ beat }) => beat?.causes?.length ?? 0));
+  expect(mostCauses).toBeGreaterThan(20);
+  expect(mostCauses).toBeLessThan(50);
+});

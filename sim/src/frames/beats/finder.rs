@@ -25,6 +25,9 @@ use crate::simulation::ids::Host;
 const INBOX_MAX: usize = 96;
 /// The most earlier messages that are causes of one host's decision.
 const CAUSES_MAX: usize = 4;
+/// A beat with this many causes gets no further ones. Each of its steps repeats them, so a burst of
+/// requests would take memory in proportion to its square.
+const BEAT_CAUSES_MAX: usize = 32;
 
 /// Reads the frames of a branch in order. It is cheap to copy.
 #[derive(Clone, Debug, Default)]
@@ -345,7 +348,9 @@ impl Beat {
         for statement in part.caption {
             append(&mut self.caption, statement);
         }
-        self.causes.extend(part.causes);
+        if self.causes.len() < BEAT_CAUSES_MAX {
+            self.causes.extend(part.causes);
+        }
         self
     }
 }
