@@ -140,12 +140,12 @@ test("an image has a timer's seconds in front of its label", async ({ lab }) => 
   const { page, close } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   await page.evaluate(async () => {
-    const script = "zablab script 2\ngiven established\nisolate 3\nadvance 11500ms\n";
+    const script = "zablab script 2\ngiven established\nisolate 3\nadvance 9s\n";
     await window.zablab.lab.opener.openPlayed(script, Infinity);
   });
-  await page.locator("[data-stage]").getByText("steps down").waitFor();
+  await page.locator("[data-stage]").getByText("drops leader").first().waitFor();
   await page.getByRole("button", { name: "Share" }).click();
   const svg = (await download(page, "SVG image")).toString();
-  expect(svg).toMatch(/>steps down<.*>0\.\d s</s);
+  expect(svg).toMatch(/>drops leader<.*>1\.0 s</s);
   await close();
 });

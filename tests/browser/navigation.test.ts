@@ -76,7 +76,8 @@ test("the way back to a lesson survives further detours and a reload", async ({ 
 test("an answer counts even if the lesson is left before the simulator has loaded", async ({
   lab,
 }) => {
-  const { promise: held, resolve: release } = Promise.withResolvers<void>();
+  let release = (): void => undefined;
+  const held = new Promise<void>((resolve) => (release = resolve));
   const { page, close } = await lab.open({
     calm: true,
     route: "#/lesson/write-path",
