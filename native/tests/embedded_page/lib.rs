@@ -4,6 +4,7 @@
 
 #[path = "../../src/common"]
 mod common {
+    pub mod file_system;
     pub mod secret_files;
     pub mod testing;
 }
