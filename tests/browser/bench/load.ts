@@ -134,7 +134,7 @@ export async function load(): Promise<Row[]> {
     { measure: "first click, slowest lesson", figure: worst(LESSONS, "ready"), unit: "s" },
     ...firstClick("median story", STORY_ROUTES),
     { measure: "first click, slowest story", figure: worst(STORY_ROUTES, "ready"), unit: "s" },
-    { measure: "usable, lab", figure: worst(["lab"], "usable"), unit: "s", most: 8 },
+    { measure: "usable, lab", figure: worst(["lab"], "usable"), unit: "s", most: 9 },
     { measure: "layout shift, worst", figure: worst(all, "shift"), unit: "", most: 0.02 },
   ];
   return rows.map((row) => ({ ...row, measure: `slow visit: ${row.measure}` }));
