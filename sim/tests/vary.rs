@@ -40,6 +40,13 @@ fn column(rows: &Value, field: &str) -> Value {
 }
 
 #[test]
+fn a_moment_at_which_the_fault_has_no_effect_has_no_outcome() {
+    let bands =
+        &vary_json(&[WRITE, "advance 25ms; crash 2; wipe 2; start 2"], "--fault 2")["bands"];
+    assert_eq!(bands[0]["text"], "The fault is not possible here.", "{bands:#}");
+}
+
+#[test]
 fn a_leader_crash_during_a_write_has_three_bands_wherever_the_script_has_it() {
     for rest in ["crash 3", "advance 25ms; crash 3; advance 5s", "advance 9s; crash 3; step 2"] {
         let bands = &vary_json(&[WRITE, rest], "--fault 1")["bands"];

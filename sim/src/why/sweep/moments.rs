@@ -9,8 +9,9 @@ use zablab_core::types::ServerId;
 use super::faults::{PlannedFault, ServerFault};
 use super::trial::Trial;
 use super::window::{Window, operations_before};
-use crate::script::{ActionTarget, Failure};
+use crate::script::{ActionTarget, Failure, is_futile};
 use crate::simulation::step::Step;
+use crate::simulation::world::World;
 use crate::why::plan::{Operation, Plan, What};
 use crate::why::rerun::Rerun;
 
@@ -86,6 +87,7 @@ impl MovedFault {
     fn inject(&self, plan: &Plan, mut rerun: Rerun) -> Trial {
         let position = rerun.simulation.position;
         let event_count = rerun.simulation.world().event_count();
+        let is_futile = self.is_futile(rerun.simulation.world());
         let mut is_executed = false;
         for operation in &self.own {
             is_executed |= rerun.execute(plan, operation);
@@ -111,7 +113,19 @@ impl MovedFault {
         }
 
         let mut trial = Trial::new(rerun, base_us + (plan.end.at_us - original_us));
-        trial.is_possible = is_executed && !is_refused;
+        trial.is_possible = is_executed && !is_refused && !is_futile;
         trial
+    }
+
+    /// Returns true if the fault cannot affect its servers, as with the wipe of a running one.
+    fn is_futile(&self, world: &World) -> bool {
+        let steps_of = |it: &Operation| match &it.what {
+            What::Replaced(steps) => steps.clone(),
+            What::Action(_) | What::Step { .. } => it.steps.clone(),
+        };
+        let steps: Vec<Step> = self.own.iter().flat_map(steps_of).collect();
+        !self.original.candidate.targets.is_link()
+            && !steps.is_empty()
+            && steps.iter().all(|step| is_futile(world, step))
     }
 }
