@@ -218,6 +218,16 @@ fn a_script_that_restarts_a_joiner_is_rerun_unless_it_expects_the_refusal() {
 }
 
 #[test]
+fn a_violation_does_not_make_a_script_an_old_one() {
+    let text = "zablab script 2\ngiven servers 5\ngiven established\nc1: connect 5\nadvance 1s\n\
+                partition 1,2 from 3,4,5\nc1: create /x\nadvance 1s\ncrash 3\nwipe 3\n\
+                power-off 4,5\nheal\nstart 3\nadvance 25s\n";
+    let parsed = script::parse(text).expect("the script is valid");
+    assert!(runs::play(&parsed, false).is_err());
+    assert!(rerun::convert_script(&parsed).is_none());
+}
+
+#[test]
 fn a_limited_disk_causes_a_rerun_only_if_the_member_list_did_not_fit() {
     for (free, is_rerun) in [(100, true), (1000, false)] {
         let text = format!(

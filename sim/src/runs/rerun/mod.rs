@@ -121,7 +121,9 @@ pub(crate) fn convert_script_with_correction(script: &Script) -> Option<Converte
     }
 
     let rerun = play_leniently(script).ok()?;
-    let (first_failure, _) = rerun.failures.first()?;
+    // A violation is a result of the run, and not a line that was written for another release.
+    let (first_failure, _) =
+        rerun.failures.iter().find(|it| !matches!(it.1, Failure::Broken(_)))?;
     let lines = rerun.script.lines.iter().filter(|line| line.number <= *first_failure);
     let beginning = Script { lines: lines.cloned().collect() };
     let moves = play_leniently(&beginning).ok()?.played.moves;
