@@ -80,6 +80,17 @@ fn each_loser_of_an_election_has_its_reason() {
 }
 
 #[test]
+fn the_state_at_rest_names_each_server_that_is_left_out_and_a_join_has_no_detour() {
+    let faults = "isolate 5; advance 1s; isolate 1; advance 14s; heal 1 from 2,3,4,5; advance 5s";
+    let output = narrate("left-out", &["given servers 5; given established", faults], 0);
+    assert_in_order(
+        &output,
+        &["S1 has 1 of the 3 votes", "S5 has 1 of the 3 votes", "no longer", "S1 joins S4"],
+    );
+    assert!(!output.contains("gives up its quorum"), "{output}");
+}
+
+#[test]
 fn a_line_covers_its_whole_batch() {
     let writes = r#"c1: create /a; advance 2s; c1: set /a "x"; c1: set /a "y"; advance 1s"#;
     let output = narrate("batch", &[CONNECTED, writes], 0);
@@ -118,7 +129,7 @@ fn a_quiet_period_is_stated_and_a_bad_run_ends_with_its_harm() {
         &[
             "S2 and S3 crash",
             " s  The ensemble cannot commit",
-            "C1 calls",
+            "C1 queues",
             "At the end",
             "has no quorum",
         ],

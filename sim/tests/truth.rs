@@ -86,6 +86,20 @@ const REGRESSIONS: &[(&str, &str)] = &[
         "given established\nc1: connect 1 timeout 40s\nadvance 1s\nisolate 1\n\
          c1: create /a\nadvance 20s",
     ),
+    (
+        "phase.write.rejected",
+        "given established\nc1: connect 1,2,3\nadvance 1s\nstall-requests 3 for 25s\n\
+         c1: create /a\nadvance 30s",
+    ),
+    (
+        "phase.deposed",
+        "given established\nc1: connect 3 timeout 40s\nadvance 1s\nisolate 3\n\
+         advance 10500ms\nc1: create /a\nadvance 2s",
+    ),
+    (
+        "client.asks.later",
+        "given established\nc1: connect 1\nadvance 1s\ncrash 1\nadvance 1s\nc1: create /a",
+    ),
     ("elected.other.early", "given revision 3\nstart all\nrun for 1s"),
     (
         "client.expired.uncommitted",
@@ -140,8 +154,7 @@ const REGRESSIONS: &[(&str, &str)] = &[
 fn statements(frame: &Frame) -> impl Iterator<Item = &Statement> {
     let situation = frame.situation.iter().flat_map(|situation| {
         let reasons = situation.waits.iter().flat_map(|wait| &wait.reasons);
-        let stated = situation.outcome.iter().chain([&situation.service]);
-        stated.chain(&situation.open_writes).chain(reasons.map(|it| &it.item))
+        situation.at_rest.iter().chain(reasons.map(|it| &it.item))
     });
     frame.narration.iter().chain(frame.summary.iter().flatten()).chain(situation)
 }

@@ -176,9 +176,12 @@ pub struct SituationFrame {
     /// The caption while nothing changes: who serves, and what is missing.
     #[cfg_attr(feature = "ts", ts(type = "Array<Narration>"))]
     pub outcome: Vec<Statement>,
+    /// The last line of a transcript: who serves, who is left out, and the open writes.
+    #[cfg_attr(feature = "ts", ts(type = "Array<Narration>"))]
+    pub at_rest: Vec<Statement>,
     /// The writes that a fault has left without an outcome so far.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "ts", ts(optional, type = "Array<Narration>"))]
+    #[serde(skip)]
+    #[cfg_attr(feature = "ts", ts(skip))]
     pub open_writes: Vec<Statement>,
     /// The hosts that are waiting or stopped. `outcome` is about the first one.
     pub waits: Vec<WaitFrame>,

@@ -3,6 +3,7 @@
 use zablab_core::trace::Role;
 
 use super::batches::append;
+use super::narration::recorded_error;
 use super::overview::EnsembleFrame;
 use super::sentence::{Batch, Operation, Sentence, Statement};
 use super::step_context::StepContext;
@@ -20,6 +21,10 @@ pub(super) fn settled_writes(scene: &StepContext<'_>) -> Vec<Statement> {
         let op = operation_of(write);
         let sentence = match (write.progress, leader) {
             (WriteProgress::Committed(zxid), _) => Sentence::WriteUnanswered { op, zxid },
+            (WriteProgress::Rejected { server, zxid }, _) => {
+                let Some(error) = recorded_error(scene, server, zxid) else { continue };
+                Sentence::WriteRejected { op, error }
+            }
             (WriteProgress::Proposed { zxid, .. }, Some(leader)) => {
                 if world.is_in_history(leader, zxid) {
                     Sentence::WriteKept { op, zxid, leader }
@@ -73,7 +78,7 @@ pub(super) fn open_writes(scene: &StepContext<'_>, ensemble: &EnsembleFrame) -> 
             WriteProgress::Called | WriteProgress::Received(..) => {
                 Sentence::WriteNotProposed { op }
             }
-            WriteProgress::Committed(_) => continue,
+            WriteProgress::Committed(_) | WriteProgress::Rejected { .. } => continue,
             // No new leader decides the outcome.
             WriteProgress::Proposed { leader, .. }
                 if scene.role(leader) == Some(Role::Standalone) =>

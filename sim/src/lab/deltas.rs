@@ -141,7 +141,8 @@ fn differs_only_in_waits(one: &SituationFrame, other: &SituationFrame) -> bool {
     let SituationFrame {
         service,
         outcome,
-        open_writes,
+        at_rest,
+        open_writes: _,
         waits: _,
         ending,
         other_harms,
@@ -151,8 +152,8 @@ fn differs_only_in_waits(one: &SituationFrame, other: &SituationFrame) -> bool {
     } = one;
     (service, outcome, ending, has_weights)
         == (&other.service, &other.outcome, &other.ending, &other.has_weights)
-        && (open_writes, other_harms, client_fates, outage)
-            == (&other.open_writes, &other.other_harms, &other.client_fates, &other.outage)
+        && (at_rest, other_harms, client_fates, outage)
+            == (&other.at_rest, &other.other_harms, &other.client_fates, &other.outage)
 }
 
 /// Makes `known` equal to `now`. Returns the range that it kept, and the items that it gained.

@@ -52,6 +52,11 @@ fn a_history_tells_what_was_awaited_and_what_ended_the_wait() {
             &["C1 calls create /a", "CONNECTIONLOSS", "C1's create /a is lost"],
         ),
         (
+            "stall-requests 3 for 25s; c1: create /a; advance 45s",
+            "write-failed",
+            &["CONNECTIONLOSS", "rejects C1's create /a", "SESSIONMOVED"],
+        ),
+        (
             "c2: create /a; advance 1s; delay 3->1 2s; c2: set /a \"x\"; advance 500ms; \
              c1: get /a; advance 3s",
             "stale-read",
@@ -138,4 +143,14 @@ fn a_fact_has_the_whole_period_in_which_it_was_true() {
     let rows = result["history"].as_array().expect("a list");
     let row = rows.iter().find(|it| it["text"] == "S1 is down.").expect("a row");
     assert_eq!([&row["from_ms"], &row["to_ms"]], [1362, 24_362], "{result:#}");
+}
+
+#[test]
+fn an_outage_names_the_snapshots_that_it_waits_for() {
+    let sizes = "given data-size 4GB; given link-speed 100Mbit/s";
+    let faults = "crash 1; wipe 1; start 1; advance 25s; crash 2; advance 50s";
+    let account = account_in(&explain_kind(&script_of(&[sizes, START, faults]), "retry-loop"));
+    for part in ["S1 needs 320 s to receive a snapshot", "S3 needs 20 s to write a snapshot"] {
+        assert!(account.contains(part), "{account}");
+    }
 }

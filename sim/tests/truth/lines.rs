@@ -114,6 +114,7 @@ fn check_verdicts(name: &str, frames: &[Frame], transcript: &Transcript, values:
                 S::WriteKept { .. } | S::WriteUnanswered { .. } => true,
                 S::WriteLost { .. } | S::WriteNeverProposed { .. } => false,
                 S::WriteUndelivered { .. } | S::WriteDropped { .. } => false,
+                S::WriteRejected { .. } => false,
                 _ => continue,
             };
             assert_eq!(claims_commit, is_committed, "{name}: {statement:?}");

@@ -138,6 +138,10 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::VotesForCutOff { leader } => {
             now?.vote?.leader == leader && net.is_link_blocked(Server(leader), host)
         }
+        S::ProposesDeposed { epoch, leader } => {
+            let has_begun = after.view(leader).is_none_or(|it| it.epochs.current >= epoch);
+            leads && now?.epochs.accepted < epoch && has_begun
+        }
         S::CountsOldAcks { epoch } => {
             let is_newer = |other| after.view(other).is_some_and(|it| it.epochs.current >= epoch);
             leads
@@ -152,7 +156,9 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::WriteLost { ref op, zxid, leader } => is_called(op) && is_lost(leader, zxid),
         S::WriteUnanswered { ref op, zxid } => is_called(op) && it.is_committed(zxid),
         // `lines.rs` checks that such a write is in no log.
-        S::WriteNotProposed { ref op } | S::WriteUndelivered { ref op } => is_called(op),
+        S::WriteNotProposed { ref op }
+        | S::WriteUndelivered { ref op }
+        | S::WriteRejected { ref op, .. } => is_called(op),
         S::WriteNeverProposed { ref op } => {
             is_called(op) && after.nodes().any(|(sid, _)| has_role(sid, Role::Leading))
         }

@@ -674,9 +674,9 @@ service: Narration,
  */
 outcome: Array<Narration>, 
 /**
- * The writes that a fault has left without an outcome so far.
+ * The last line of a transcript: who serves, who is left out, and the open writes.
  */
-open_writes?: Array<Narration>, 
+at_rest: Array<Narration>, 
 /**
  * The hosts that are waiting or stopped. `outcome` is about the first one.
  */
@@ -2673,6 +2673,7 @@ export const SENTENCES = {
   "phase.cut.off": ["Phase", {leader: "hosts"}],
   "phase.candidate.down": ["Phase", {leader: "hosts"}],
   "phase.candidate.cut.off": ["Phase", {leader: "hosts"}],
+  "phase.deposed": ["Phase", {epoch: "epoch", leader: "hosts"}],
   "phase.old.acks": ["Phase", {epoch: "epoch"}],
   "phase.moved": ["Phase", {server: "hosts"}],
   "phase.reconnected": ["Phase", {server: "hosts"}],
@@ -2682,6 +2683,7 @@ export const SENTENCES = {
   "phase.write.unproposed": ["Phase", {op: "op"}],
   "phase.write.undelivered": ["Phase", {op: "op"}],
   "phase.write.dropped": ["Phase", {op: "op", server: "hosts"}],
+  "phase.write.rejected": ["Phase", {op: "op", error: "error"}],
   "phase.write.unanswered": ["Phase", {op: "op", zxid: "zxid"}],
   "phase.write.told": ["Phase", {}],
   "phase.write.untold": ["Phase", {}],

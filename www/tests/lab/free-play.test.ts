@@ -163,7 +163,7 @@ test("a message that a partition stops is a token, and the caption says so", asy
   const { lab, play } = await freePlay(3);
   for (const line of ["partition 2 from 3", 'c1: set /color "pink"']) await lab.edits.act(line);
   const blocked = (await play()).findLast(({ beat }) => beat?.sentences[0]?.key === "proposed");
-  expect(textOf(captionsOf([defined(blocked)]))).toContain("PROPOSAL to S2 is blocked.");
+  expect(textOf(captionsOf([defined(blocked)]))).toContain("PROPOSAL message to S2 is blocked.");
   expect(blocked?.flights.find(({ cut }) => cut)).toMatchObject({ isBackground: false });
 });
 
@@ -190,7 +190,7 @@ test("a held message leaves the time to release it, and the loop that it causes 
   const { lab, act } = await freePlay(3);
   await lab.edits.act("hold 3->2 PROPOSAL");
   const captions = await act('c1: set /color "pink"');
-  expect(textOf(captions)).toContain("COMMIT to S2 is held.");
+  expect(textOf(captions)).toContain("COMMIT message to S2 is held.");
   expect(textOf(captions)).toMatch(/^(Decisions that repeat|Further).*: \d+/m);
   expect(Math.max(...captions.map(({ ms }) => ms))).toBeGreaterThan(7_000);
 });
@@ -200,7 +200,7 @@ test("a Paxos message that a partition stops is a token, and the caption says so
   for (const line of ['P1: prepare 1 "a"', "partition P1 from A3"]) await act(line);
   await lab.edits.act("P1: accept");
   const pictures = await play();
-  expect(textOf(captionsOf(pictures))).toContain("ACCEPT to A3 is blocked.");
+  expect(textOf(captionsOf(pictures))).toContain("ACCEPT message to A3 is blocked.");
   const shares = pictures.flatMap(({ flights }) =>
     flights.filter(({ cut, isBackground }) => cut && !isBackground).map(({ progress }) => progress),
   );

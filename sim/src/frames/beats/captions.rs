@@ -1,7 +1,7 @@
 //! Words a decision. Most keep the sentence of their step, and some get one that says more.
 
 use zablab_core::trace::{Event, Role, RoleExitReason};
-use zablab_core::types::{MonoTime, ServerId, SessionId, Zxid};
+use zablab_core::types::{Epoch, MonoTime, ServerId, SessionId, Zxid};
 use zablab_core::wire::client::OpCode;
 
 use super::{BeatKind, elections};
@@ -297,6 +297,7 @@ fn reworded(it: &NarratedStep<'_>, kind: BeatKind, statement: Statement) -> Vec<
             caption.iter().flat_map(|it| elections::surprises(scene, it)).collect()
         }
         BeatKind::Answer => Vec::from_iter(implied_promise(scene, host)),
+        BeatKind::Proposal => Vec::from_iter(late_proposal(scene, host)),
         BeatKind::Commit => Vec::from_iter(late_commit(scene, host)),
         _ => Vec::new(),
     };
@@ -304,15 +305,25 @@ fn reworded(it: &NarratedStep<'_>, kind: BeatKind, statement: Statement) -> Vec<
     caption
 }
 
+/// Returns the epoch that has replaced that of a server which still leads, and its leader.
+fn successor_of(scene: &StepContext<'_>, host: Host) -> Option<(Epoch, ServerId)> {
+    let Host::Server(sid) = host else { return None };
+    let accepted = scene.up(sid)?.epochs.accepted;
+    scene.world.committed().established.filter(|it| scene.is_leader(sid) && accepted < it.0)
+}
+
+/// A deposed leader can even propose a write that is already known to be lost.
+fn late_proposal(scene: &StepContext<'_>, host: Host) -> Option<Statement> {
+    let (epoch, leader) = successor_of(scene, host)?;
+    Some(Sentence::ProposesDeposed { epoch, leader }.at(host))
+}
+
 /// A deposed leader can still commit with the ACKs that were on their way.
 fn late_commit(scene: &StepContext<'_>, host: Host) -> Option<Statement> {
-    let (epoch, _) = scene.world.committed().established?;
+    let (epoch, _) = successor_of(scene, host)?;
     let is_late =
         |event: &Event| matches!(event, Event::Committed { zxid } if zxid.epoch() < epoch);
-    let is_deposed = matches!(host, Host::Server(sid)
-        if scene.is_leader(sid) && scene.up(sid)?.epochs.accepted < epoch);
-    (is_deposed && scene.has_event(host, &is_late))
-        .then(|| Sentence::CountsOldAcks { epoch }.at(host))
+    scene.has_event(host, &is_late).then(|| Sentence::CountsOldAcks { epoch }.at(host))
 }
 
 /// An acceptor that accepts a proposal also promises its number, even without a PREPARE.

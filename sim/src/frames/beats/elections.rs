@@ -37,26 +37,30 @@ pub(super) fn adopted_candidate(
     if !is_adopted || !scene.world.checker().quorums().is_voter(sid) {
         return None;
     }
-    let lasts = !is_about_to_change(scene, sid, &vote) || abandoned_candidate(scene, sid).is_some();
+
+    let is_established = |other| scene.is_leader(other) && scene.is_serving(other);
+    let has_better_vote = |other| {
+        scene.role(other) == Some(Role::Looking)
+            && !scene.world.bugs().reorders_votes()
+            && scene.vote(other).is_some_and(|it| vote_sort_key(&it) > vote_sort_key(&vote))
+    };
+    let lasts = !reaches_voter(scene, sid, &is_established)
+        && (!reaches_voter(scene, sid, &has_better_vote)
+            || abandoned_candidate(scene, sid).is_some());
     lasts.then_some(vote.leader)
 }
 
-/// Returns true if a server within reach has a better vote, or is the established leader.
-fn is_about_to_change(scene: &StepContext<'_>, sid: ServerId, vote: &Vote) -> bool {
-    let world = scene.world;
-    let outranks = |other: ServerId| match scene.role(other) {
-        Some(Role::Looking) => {
-            let is_better = |own: Vote| vote_sort_key(&own) > vote_sort_key(vote);
-            !world.bugs().reorders_votes() && scene.vote(other).is_some_and(is_better)
-        }
-        _ => scene.is_leader(other) && scene.is_serving(other),
-    };
+fn reaches_voter(
+    scene: &StepContext<'_>,
+    sid: ServerId,
+    matches: &dyn Fn(ServerId) -> bool,
+) -> bool {
     scene.servers.iter().any(|(other, server)| {
         *other != sid
             && !server.paused
-            && world.checker().quorums().is_voter(*other)
-            && can_communicate(world, sid, *other)
-            && outranks(*other)
+            && scene.world.checker().quorums().is_voter(*other)
+            && can_communicate(scene.world, sid, *other)
+            && matches(*other)
     })
 }
 

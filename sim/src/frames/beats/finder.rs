@@ -156,7 +156,7 @@ impl BeatFinder {
     fn update_situation(&mut self, situation: &SituationFrame) {
         let state = Arc::make_mut(&mut self.0);
         state.has_waits = !situation.waits.is_empty();
-        state.at_rest = situation.at_rest().into();
+        state.at_rest = situation.at_rest.as_slice().into();
         if *state.outcome == *situation.outcome {
             return;
         }

@@ -1,6 +1,6 @@
 //! Narrates client requests, replies and session events.
 
-use zablab_core::client::{CallError, CallId};
+use zablab_core::client::{CallError, CallId, SessionState};
 use zablab_core::recipes::{Notice, Verb};
 use zablab_core::wire::client::{ErrorCode, EventType, OpCode, Response};
 
@@ -9,7 +9,7 @@ use super::{beliefs, value_text};
 use crate::frames::frame::{CallFrame, ClaimFrame, ClientState};
 use crate::frames::sentence::{ErrorNumber, Operation, Sentence as S};
 use crate::frames::step_context::StepContext;
-use crate::simulation::client::Outcome;
+use crate::simulation::client::{Client, Outcome};
 use crate::simulation::ids::{ClientId, Host};
 use crate::simulation::op::ClientOp;
 use crate::simulation::trace::EventKind;
@@ -67,15 +67,14 @@ pub(super) fn acted(scene: &StepContext<'_>, id: ClientId, op: &ClientOp) -> Cho
 pub(super) fn called(scene: &StepContext<'_>, id: ClientId, call: CallId, op: OpCode) -> S {
     let path = path_of(scene, id, call);
     let op = Operation(op.to_wire(), path.map(str::to_owned));
-    let client = scene.clients.get(&id);
+    let client = scene.world.client(id);
+    let is_queueing =
+        |it: &Client| it.state() == Some(SessionState::Connecting) && it.pending() > 0;
     match pending_claim(scene, id) {
         Some(claim) if path.is_some_and(|path| is_within(path, &claim.path)) => {
             S::CalledForRecipe { recipe: recipe_text(claim.verb, &claim.path), op }
         }
-        // The request is queued until the session is established.
-        _ if client.is_some_and(|it| it.session.is_none() && !it.pending.is_empty()) => {
-            S::CallQueued { op }
-        }
+        _ if client.is_some_and(is_queueing) => S::CallQueued { op },
         _ => S::Called { op },
     }
 }

@@ -28,6 +28,7 @@ const VALUE_MAX: usize = 40;
 
 pub(super) use beliefs::{narrate_deposed, narrate_lost_claims};
 pub(super) use paxos::{drawn_state, outbid};
+pub(super) use write::recorded_error;
 
 /// How an event is narrated.
 enum Choice {

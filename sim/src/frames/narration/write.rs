@@ -39,7 +39,11 @@ pub(super) fn requested(
 }
 
 /// Returns the error that a transaction records, if it is a rejected write or a failed `multi`.
-fn recorded_error(scene: &StepContext<'_>, sid: ServerId, zxid: Zxid) -> Option<ErrorNumber> {
+pub(in crate::frames) fn recorded_error(
+    scene: &StepContext<'_>,
+    sid: ServerId,
+    zxid: Zxid,
+) -> Option<ErrorNumber> {
     let history = scene.world.node(sid)?.process()?.history();
     let newest_first = history.pending().iter().rev().chain(history.applied().iter().rev());
     let mut candidates = newest_first.take_while(|record| record.zxid() >= zxid);

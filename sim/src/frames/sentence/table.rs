@@ -423,6 +423,7 @@ sentences! {
         TakesNoPart { leader: ServerId } = "phase.cut.off", Major, Skipped;
         VotesForDown { leader: ServerId } = "phase.candidate.down", Major, Skipped;
         VotesForCutOff { leader: ServerId } = "phase.candidate.cut.off", Major, Skipped;
+        ProposesDeposed { epoch: Epoch, leader: ServerId } = "phase.deposed", Major, Skipped;
         CountsOldAcks { epoch: Epoch } = "phase.old.acks", Major, Skipped;
         SessionMoved { server: ServerId } = "phase.moved", Major, Skipped;
         SessionKept { server: ServerId } = "phase.reconnected", Major, Skipped;
@@ -432,6 +433,7 @@ sentences! {
         WriteNeverProposed { op: Operation } = "phase.write.unproposed", Major, Skipped;
         WriteUndelivered { op: Operation } = "phase.write.undelivered", Major, Skipped;
         WriteDropped { op: Operation, server: ServerId } = "phase.write.dropped", Major, Skipped;
+        WriteRejected { op: Operation, error: ErrorNumber } = "phase.write.rejected", Major, Skipped;
         WriteUnanswered { op: Operation, zxid: Zxid } = "phase.write.unanswered", Major, Skipped;
         GotConnectionLoss = "phase.write.told", Major, Skipped;
         HasNoAnswer = "phase.write.untold", Major, Skipped;

@@ -149,7 +149,7 @@ fn explain_request(
         }
         Some(WriteProgress::Committed(_)) => sentence = Sentence::WriteAwaitsReply { op },
         Some(WriteProgress::Received(..)) => sentence = Sentence::WriteAwaitsLeader { op },
-        Some(WriteProgress::Called) | None => {}
+        Some(WriteProgress::Called | WriteProgress::Rejected { .. }) | None => {}
     }
 
     // Only the part of the round trip that the sentence names can explain the wait.

@@ -12,6 +12,7 @@ use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
 
 use super::ensemble::is_own_quorum;
+use super::faults::is_running;
 use super::overview::{EnsembleFrame, OutageFrame, ReasonFrame, SituationFrame, WaitFrame};
 use super::sentence::{Sentence, Statement};
 use super::step_context::StepContext;
@@ -84,13 +85,48 @@ pub(super) fn situation(
     let has_weights = !has_equal_votes(scene.world);
     let outage = latest_outage(scene.world, position);
     let open_writes = verdicts::open_writes(scene, ensemble);
+    let mut at_rest =
+        state_at_rest(scene, ensemble, [&service].into_iter().chain(&outcome), &waits);
+    at_rest.extend_from_slice(&open_writes);
     SituationFrame {
+        at_rest,
         waits,
         open_writes,
         has_weights,
         outage,
         ..SituationFrame::new(service, outcome)
     }
+}
+
+/// Completes a caption, which names only one of the hosts that wait.
+fn state_at_rest<'a>(
+    scene: &StepContext<'_>,
+    ensemble: &EnsembleFrame,
+    caption: impl Iterator<Item = &'a Statement>,
+    waits: &'a [WaitFrame],
+) -> Vec<Statement> {
+    let reasons_of = |wait: &'a WaitFrame| wait.reasons.iter().map(|it| &it.item);
+    let with_others = caption.flat_map(|stated| {
+        let others = waits.iter().flat_map(reasons_of).filter(|it| it.sentence == stated.sentence);
+        [stated].into_iter().chain(others)
+    });
+
+    let is_left_out = |wait: &&WaitFrame| {
+        let Host::Server(sid) = wait.host else { return false };
+        ensemble.available && is_running(scene.world, sid) && !scene.is_serving(sid)
+    };
+    let left_out = waits.iter().filter(is_left_out).flat_map(|wait| {
+        let causes = wait.reasons.len().saturating_sub(1);
+        reasons_of(wait).take(if causes > CAUSES_MAX { 1 } else { 1 + causes })
+    });
+
+    let mut statements: Vec<Statement> = Vec::new();
+    for statement in with_others.chain(left_out) {
+        if !statements.contains(statement) {
+            statements.push(statement.clone());
+        }
+    }
+    statements
 }
 
 /// Returns `None` also for an outage that ended before the first position.
@@ -124,26 +160,9 @@ pub(super) fn paxos_situation(world: &World) -> Option<SituationFrame> {
 }
 
 impl SituationFrame {
-    /// Returns the last line of a transcript: who serves, who is left out, and the open writes.
-    pub(crate) fn at_rest(&self) -> Vec<Statement> {
-        let mut statements = vec![self.service.clone()];
-        for stated in self.outcome.iter().filter(|it| **it != self.service) {
-            // The caption names one host that waits, but the same can be true of others.
-            let reasons = self.waits.iter().flat_map(|wait| &wait.reasons).map(|it| &it.item);
-            for statement in
-                [stated].into_iter().chain(reasons.filter(|it| it.sentence == stated.sentence))
-            {
-                if !statements.contains(statement) {
-                    statements.push(statement.clone());
-                }
-            }
-        }
-        statements.extend_from_slice(&self.open_writes);
-        statements
-    }
-
     fn new(service: Statement, outcome: Vec<Statement>) -> SituationFrame {
         SituationFrame {
+            at_rest: outcome.clone(),
             service,
             outcome,
             open_writes: Vec::new(),

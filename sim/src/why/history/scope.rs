@@ -93,6 +93,7 @@ impl Scope {
             | Sentence::WriteUnanswered { op, .. }
             | Sentence::WriteUndelivered { op }
             | Sentence::WriteDropped { op, .. }
+            | Sentence::WriteRejected { op, .. }
             | Sentence::WriteNeverProposed { op } => {
                 self.call.as_ref() == Some(op)
                     && statement.host.is_some_and(|it| self.hosts.contains(&it))

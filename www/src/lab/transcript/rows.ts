@@ -1,7 +1,7 @@
 // Words the lines of a transcript.
 import type { LineKind, Narration } from "../../engine/types";
 import { type BranchRecord, messagesOf } from "../../engine/model/record/branch-record";
-import { type Line, stateAtRest } from "../../engine/model/record/lines";
+import type { Line } from "../../engine/model/record/lines";
 import { foldedSentences, type Scene } from "../../i18n/caption";
 import { joinSentenceParts, type Part } from "../../i18n/parts";
 import { currentLanguage } from "../../i18n/t.svelte";
@@ -83,7 +83,7 @@ export function rowsOf(
 export function restRow(record: BranchRecord, position: number): Row[] {
   const situation = record.situation(position);
   if (!situation) return [];
-  const parts = partsOf(record, position, stateAtRest(situation));
+  const parts = partsOf(record, position, situation.at_rest);
   return [
     { key: "rest", kind: "rest", line: null, position, at_us: record.timeAt(position), parts },
   ];

@@ -36,15 +36,25 @@ pub(crate) struct PendingWrite {
 pub(crate) enum WriteProgress {
     Called,
     Received(SessionId, Xid),
-    Proposed { leader: ServerId, zxid: Zxid },
+    Proposed {
+        leader: ServerId,
+        zxid: Zxid,
+    },
     Committed(Zxid),
+    /// Its client no longer waits, and a server has logged it as an error.
+    Rejected {
+        server: ServerId,
+        zxid: Zxid,
+    },
 }
 
 impl PendingWrite {
     pub(crate) fn zxid(&self) -> Option<Zxid> {
         match self.progress {
             WriteProgress::Proposed { zxid, .. } | WriteProgress::Committed(zxid) => Some(zxid),
-            WriteProgress::Called | WriteProgress::Received(..) => None,
+            WriteProgress::Called
+            | WriteProgress::Received(..)
+            | WriteProgress::Rejected { .. } => None,
         }
     }
 
@@ -152,6 +162,15 @@ impl PendingWrites {
         }
     }
 
+    /// A client that still waits needs no verdict, because it gets the error.
+    fn reject(&mut self, server: ServerId, zxid: Zxid) {
+        self.writes.retain(|it| it.zxid() != Some(zxid) || it.abandoned_in.is_some());
+        for write in self.writes.iter_mut().filter(|it| it.zxid() == Some(zxid)) {
+            write.progress = WriteProgress::Rejected { server, zxid };
+            write.is_settled = true;
+        }
+    }
+
     fn on_server_event(
         &mut self,
         step: u64,
@@ -184,13 +203,11 @@ impl PendingWrites {
                 write.progress = WriteProgress::Proposed { leader: sid, zxid };
                 // A request that fails validation is proposed too, but changes nothing.
                 if op == OpCode::Error.to_wire() {
-                    self.writes.retain(|it| it.zxid() != Some(zxid));
+                    self.reject(sid, zxid);
                 }
             }
             // Only applying a `multi` shows that it has failed.
-            Event::Applied { zxid, error, .. } if error != 0 => {
-                self.writes.retain(|it| it.zxid() != Some(zxid));
-            }
+            Event::Applied { zxid, error, .. } if error != 0 => self.reject(sid, zxid),
             Event::Committed { zxid } => {
                 let proposed = WriteProgress::Proposed { leader: sid, zxid };
                 let Some(write) = writes.find(|it| it.progress == proposed) else { return };

@@ -22,7 +22,7 @@ import type { DataSnapshot } from "../record/data-history";
 import type { StageSet } from "./stage-set";
 import { type Deadline, sessionDeadlines } from "./timer-deadlines";
 import { isSameCaption, SETTLED_US } from "../record/beats";
-import { type Line, stateAtRest } from "../record/lines";
+import type { Line } from "../record/lines";
 import type { Heard } from "../record/record-tracks";
 import { type Pulse, pulsesAt } from "./heartbeat-pulses";
 import {
@@ -244,7 +244,7 @@ function narrationAt(record: BranchRecord, position: number, drawn: Drawn): Narr
 
   const isPast = beat && (beat.kind === "wait" || at_us - beat.at_us >= SETTLED_US);
   if (situation && hasTranscript && (narrates === "situation" || isPast))
-    return { narrated, situation, summary: stateAtRest(situation), isAtRest: true };
+    return { narrated, situation, summary: situation.at_rest, isAtRest: true };
   if (situation && narrates === "situation")
     return { narrated, situation, summary: situation.outcome };
   if (!beat)

@@ -1,20 +1,9 @@
 // The lines of a branch's transcript, as the simulator joins them: one for each action and each phase.
-import type { LineFrame, Narration, SituationFrame } from "../../types";
+import type { LineFrame } from "../../types";
 import { Track, TrackMap } from "./track";
 
 /** A line as far as it is known at `position`, which is the last step that has added to it. */
 export type Line = LineFrame & { position: number };
-
-const statesAtRest = new WeakMap<SituationFrame, readonly Narration[]>();
-
-/** The last line of a transcript: who serves, who is left out, and the writes that are still open. */
-export function stateAtRest(situation: SituationFrame): readonly Narration[] {
-  const { service, outcome, open_writes = [] } = situation;
-  const others = outcome.filter(({ key }) => key !== service.key);
-  const state = statesAtRest.get(situation) ?? [service, ...others, ...open_writes];
-  statesAtRest.set(situation, state);
-  return state;
-}
 
 export class LineHistory {
   /** The `since` of each line, from the step at which it first appears. */
