@@ -1,7 +1,7 @@
 //! Installs Debian packages.
 
 use std::process::Command;
-use std::sync::Once;
+use std::sync::{Mutex, Once, PoisonError};
 
 use crate::shell::{Result, run, succeeds};
 
@@ -14,6 +14,10 @@ pub fn apt(packages: &[&str], needed_for: &str) -> Result {
     if !allowed || !is_root() || !has_apt {
         return Err(advice);
     }
+
+    // One task at a time installs packages: `apt-get update` does not wait for its lock.
+    static APT: Mutex<()> = Mutex::new(());
+    let _guard = APT.lock().unwrap_or_else(PoisonError::into_inner);
 
     // A new machine may have no package lists, or lists that offer outdated versions.
     static UPDATE: Once = Once::new();

@@ -45,10 +45,10 @@ pub fn build_with(mut build: Command, name: &str, print: impl Fn(&str)) -> Resul
     executable.ok_or_else(|| format!("cargo reported no executable for {name}"))
 }
 
-/// Builds the server for release with these features, and returns its path.
-pub fn release(features: &str) -> Result<std::path::PathBuf> {
+/// Builds the server for release, and returns its path.
+pub fn release() -> Result<std::path::PathBuf> {
     let mut build = cargo();
-    build.args(["build", "--locked", "--release", "--package", "zablab", "--features", features]);
+    build.args(["build", "--locked", "--release", "--package", "zablab"]);
     build_executable(build, "zablab").map(Into::into)
 }
 

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::{Mutex, PoisonError};
 
+use crate::apt::apt;
 use crate::page;
 use crate::shell::{Result, cargo, output, root, run, succeeds};
 
@@ -65,17 +66,13 @@ fn install_pytest_plugin() -> Result {
 
 /// Installs curl, the HTTP client of the process tests.
 pub fn install_curl() -> Result {
-    if succeeds(Command::new("curl").arg("--version")) {
-        Ok(())
-    } else {
-        apt_install(&["curl"], "curl")
-    }
+    if succeeds(Command::new("curl").arg("--version")) { Ok(()) } else { apt(&["curl"], "curl") }
 }
 
 /// Installs strace, which injects disk faults. Without it, the tests that need it are skipped.
 pub fn install_strace() {
     if !succeeds(Command::new("strace").arg("--version"))
-        && let Err(advice) = apt_install(&["strace"], "strace")
+        && let Err(advice) = apt(&["strace"], "strace")
     {
         eprintln!("skipping the disk fault tests: {advice}");
     }
@@ -86,7 +83,7 @@ pub fn install_strace() {
 pub fn install_sandbox_tools() {
     if !all_exist(&["/usr/sbin/ip", "/usr/sbin/nft", "/usr/bin/faketime"])
         && let Err(advice) =
-            apt_install(&["iproute2", "nftables", "faketime"], "iproute2, nftables and faketime")
+            apt(&["iproute2", "nftables", "faketime"], "iproute2, nftables and faketime")
     {
         eprintln!("skipping the test of a server's surroundings: {advice}");
     }
@@ -97,7 +94,7 @@ pub fn install_chromium() -> Result {
     if std::env::var_os("CHROMIUM").is_some() || all_exist(&[page::CHROMIUM, CJK_FONT]) {
         return Ok(());
     }
-    apt_install(&["chromium-headless-shell", "fonts-noto-cjk"], "Chromium with a Chinese font")
+    apt(&["chromium-headless-shell", "fonts-noto-cjk"], "Chromium with a Chinese font")
 }
 
 /// Installs or upgrades Firefox, unless `FIREFOX` names another binary.
@@ -107,7 +104,7 @@ pub fn install_firefox() -> Result {
     }
 
     let description = format!("Firefox {FIREFOX_VERSION_MIN} or later");
-    apt_install(&["firefox-esr"], &description)?;
+    apt(&["firefox-esr"], &description)?;
     if !has_recent_firefox() {
         return Err(format!("apt does not offer {description}; set FIREFOX to the path of one"));
     }
@@ -119,7 +116,7 @@ pub fn install_webkit() -> Result {
     if std::env::var_os("WEBKIT_DRIVER").is_some() || all_exist(&[WEBKIT_DRIVER, XVFB]) {
         return Ok(());
     }
-    apt_install(&["webkit2gtk-driver", "xvfb"], "WebKitGTK's WebDriver and Xvfb")
+    apt(&["webkit2gtk-driver", "xvfb"], "WebKitGTK's WebDriver and Xvfb")
 }
 
 /// Installs Podman with its networking, and debootstrap.
@@ -137,18 +134,12 @@ pub fn install_podman() -> Result {
     if all_exist(&programs.map(|(path, _)| path)) {
         return Ok(());
     }
-    apt_install(&programs.map(|(_, package)| package), "Podman with debootstrap")
+    apt(&programs.map(|(_, package)| package), "Podman with debootstrap")
 }
 
 fn has_recent_firefox() -> bool {
     let printed = output(Command::new(page::FIREFOX).arg("--version")).unwrap_or_default();
-    major_version(&printed).is_some_and(|version| version >= FIREFOX_VERSION_MIN)
-}
-
-/// Returns the major version in a line such as `Mozilla Firefox 153.9.0esr`.
-fn major_version(printed: &str) -> Option<u32> {
-    let (major, _) = printed.split_whitespace().last()?.split_once('.')?;
-    major.parse().ok()
+    page::major_version(&printed).is_some_and(|version| version >= FIREFOX_VERSION_MIN)
 }
 
 /// Installs ZooKeeper, Curator, kazoo with the pytest plugin, and the C client.
@@ -162,7 +153,7 @@ pub fn interop_clients() -> Result {
     if !all_exist(&files) {
         let packages =
             ["default-jdk-headless", "zookeeper", "libcurator-recipes-java", "zookeeper-bin"];
-        apt_install(&packages, "Java with ZooKeeper, Curator and the C client")?;
+        apt(&packages, "Java with ZooKeeper, Curator and the C client")?;
     }
 
     install_kazoo()?;
@@ -214,7 +205,7 @@ pub fn pip_install(packages: &[&str]) -> Result {
     let mut create = Command::new("python3");
     create.args(["-m", "venv", "--clear"]).arg(venv_dir());
     if !has_pip() && !succeeds(&mut create) {
-        apt_install(&["python3-venv"], "Python with venv")?;
+        apt(&["python3-venv"], "Python with venv")?;
         run(&mut create)?;
     }
 
@@ -222,25 +213,6 @@ pub fn pip_install(packages: &[&str]) -> Result {
     run(python_command().args(install).args(packages))
 }
 
-/// Installs Debian packages for one task at a time: `apt-get update` does not wait for its lock.
-pub fn apt_install(packages: &[&str], description: &str) -> Result {
-    static APT: Mutex<()> = Mutex::new(());
-    let _guard = APT.lock().unwrap_or_else(PoisonError::into_inner);
-    crate::apt::apt(packages, description)
-}
-
 fn all_exist(paths: &[&str]) -> bool {
     paths.iter().all(|path| Path::new(path).exists())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn reads_the_major_version_of_firefox() {
-        assert_eq!(major_version("Mozilla Firefox 140.10.2esr\n"), Some(140));
-        assert_eq!(major_version("Mozilla Firefox 155.0\n"), Some(155));
-        assert_eq!(major_version(""), None);
-    }
 }

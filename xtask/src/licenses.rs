@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use crate::files::read;
 use crate::shell::{Result, at, cargo, output, root, succeeds};
 
 /// Its list of allowed licenses is in order of preference.
@@ -67,7 +68,7 @@ impl Product {
 
     /// Fails if a linked crate has no notice.
     pub fn check(&self) -> Result {
-        let missing = missing_from(&read(self.notices)?, &self.linked_crates()?);
+        let missing = missing_from(&read(&self.notices_path())?, &self.linked_crates()?);
         if missing.is_empty() {
             return Ok(());
         }
@@ -111,7 +112,8 @@ impl Product {
         let [config, template] = ["about.toml", "about.hbs"].map(|name| work.join(name));
         let allowed = allowed_licenses()?;
         let targets = self.targets;
-        let settings = format!("accepted = {allowed}\ntargets = {targets:?}\n{}", read(SETTINGS)?);
+        let shared = read(&root().join(SETTINGS))?;
+        let settings = format!("accepted = {allowed}\ntargets = {targets:?}\n{shared}");
         fs::create_dir_all(&work).map_err(at(&work))?;
         fs::write(&config, settings).map_err(at(&config))?;
         fs::write(&template, TEMPLATE).map_err(at(&template))?;
@@ -122,18 +124,13 @@ impl Product {
     }
 }
 
-fn read(relative: &str) -> Result<String> {
-    let path = root().join(relative);
-    fs::read_to_string(&path).map_err(at(&path))
-}
-
 fn manifest_in(directory: &str) -> PathBuf {
     Path::new(directory).join("Cargo.toml")
 }
 
 /// Returns a TOML array.
 fn allowed_licenses() -> Result<String> {
-    let policy = read(POLICY)?;
+    let policy = read(&root().join(POLICY))?;
     let list = policy.lines().find_map(|line| line.strip_prefix("allow = "));
     list.map(String::from).ok_or_else(|| format!("{POLICY} has no line `allow = […]`"))
 }

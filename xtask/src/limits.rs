@@ -11,9 +11,10 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use crate::shell::{Result, root};
+use crate::files::{read, rust_files};
+use crate::shell::{Result, at, root};
 
 /// The page, relative to the workspace.
 pub const PAGE: &str = "docs/reference/limits.md";
@@ -34,8 +35,7 @@ the table shows the key and its default.
 /// Writes the page.
 pub fn limits() -> Result {
     let path = root().join(PAGE);
-    fs::write(&path, render_page(&root())?)
-        .map_err(|error| format!("{}: {error}", path.display()))?;
+    fs::write(&path, render_page(&root())?).map_err(at(&path))?;
     println!("{}", path.display());
     Ok(())
 }
@@ -44,12 +44,8 @@ pub fn limits() -> Result {
 pub fn render_page(root: &Path) -> Result<String> {
     let mut sections: BTreeMap<String, Vec<Row>> = BTreeMap::new();
     for directory in SOURCES {
-        let mut paths = Vec::new();
-        collect(&root.join(directory), &mut paths)?;
-        paths.sort();
-        for path in paths {
-            let text = fs::read_to_string(&path);
-            let text = text.map_err(|error| format!("{}: {error}", path.display()))?;
+        for path in rust_files(&root.join(directory))? {
+            let text = read(&path)?;
             for row in parse_rows(&text).map_err(|error| format!("{}: {error}", path.display()))? {
                 sections.entry(row.section.clone()).or_default().push(row);
             }
@@ -201,19 +197,6 @@ fn capitalize(word: &str) -> String {
     letters.next().map_or_else(String::new, |first| {
         first.to_uppercase().collect::<String>() + letters.as_str()
     })
-}
-
-fn collect(directory: &Path, paths: &mut Vec<PathBuf>) -> Result {
-    let unreadable = |error: std::io::Error| format!("{}: {error}", directory.display());
-    for entry in fs::read_dir(directory).map_err(unreadable)? {
-        let path = entry.map_err(unreadable)?.path();
-        if path.is_dir() {
-            collect(&path, paths)?;
-        } else if path.extension().is_some_and(|extension| extension == "rs") {
-            paths.push(path);
-        }
-    }
-    Ok(())
 }
 
 #[cfg(test)]

@@ -8,6 +8,7 @@ mod bench;
 mod binary;
 mod bindgen;
 mod dev;
+mod files;
 mod fuzz;
 mod install;
 mod lab;

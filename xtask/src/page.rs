@@ -188,9 +188,10 @@ pub fn require_node_and_npm() -> Result {
     ))
 }
 
-/// The major version in the output of `node --version`.
-fn major_version(text: &str) -> Option<u32> {
-    text.strip_prefix('v')?.split('.').next()?.parse().ok()
+/// Reads the major version from what Node or Firefox prints for `--version`.
+pub fn major_version(printed: &str) -> Option<u32> {
+    let version = printed.split_whitespace().last()?.trim_start_matches('v');
+    version.split_once('.')?.0.parse().ok()
 }
 
 #[cfg(test)]
@@ -200,6 +201,9 @@ mod tests {
     #[test]
     fn the_major_version_is_read_as_a_number() {
         assert_eq!(major_version("v26.15.1\n"), Some(26));
+        assert_eq!(major_version("Mozilla Firefox 140.10.2esr\n"), Some(140));
+        assert_eq!(major_version("Mozilla Firefox 155.0\n"), Some(155));
         assert_eq!(major_version("node: not found"), None);
+        assert_eq!(major_version(""), None);
     }
 }

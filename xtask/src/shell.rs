@@ -52,6 +52,18 @@ fn in_workspace(mut command: Command) -> Command {
     command
 }
 
+/// Returns a `git` command that runs in the workspace root.
+pub fn git() -> Command {
+    let mut git = Command::new("git");
+    git.current_dir(root());
+    git
+}
+
+/// Returns the answer of a compiler to `--print WHAT`.
+pub fn rustc_print(rustc: &str, what: &str) -> Result<String> {
+    Ok(output(Command::new(rustc).args(["--print", what]))?.trim().to_owned())
+}
+
 /// Runs a command with inherited output, and fails unless it succeeds.
 pub fn run(command: &mut Command) -> Result {
     let child = command.spawn().map_err(spawn_error(command))?;

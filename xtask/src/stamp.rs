@@ -3,9 +3,9 @@
 use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::PathBuf;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
-use crate::shell::{Result, at, root};
+use crate::shell::{Result, at, git, root};
 
 /// A hash of a step's inputs, and the file that has the hash of its last run. That file can be
 /// served with the page, so it must not reveal any paths.
@@ -46,9 +46,8 @@ pub fn repository_files() -> Option<Vec<PathBuf>> {
     if !root().join(".git").exists() {
         return None;
     }
-    let mut git = Command::new("git");
-    git.args(["ls-files", "-z", "--cached", "--others", "--exclude-standard"]);
-    let listed = git.current_dir(root()).stderr(Stdio::null()).output().ok()?;
+    let arguments = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
+    let listed = git().args(arguments).stderr(Stdio::null()).output().ok()?;
     if !listed.status.success() {
         return None;
     }

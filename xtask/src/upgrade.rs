@@ -5,7 +5,8 @@ use std::fs;
 use std::path::{self, Path, PathBuf};
 use std::process::Command;
 
-use crate::shell::{Result, at, cargo, output, root, run, succeeds};
+use crate::files::empty_dir;
+use crate::shell::{Result, at, cargo, git, output, run, succeeds};
 use crate::{binary, wrapper};
 
 /// The latest release, which is also the first row of the table in `CHANGELOG.md`.
@@ -53,10 +54,7 @@ fn build_release(commit: &str) -> Result<PathBuf> {
 
     eprintln!("building the server of {commit}");
     let source = releases.join("source");
-    if source.exists() {
-        fs::remove_dir_all(&source).map_err(at(&source))?;
-    }
-    fs::create_dir_all(&source).map_err(at(&source))?;
+    empty_dir(&source)?;
     let archive = source.join("source.tar");
     run(git().args(["archive", "--output"]).arg(&archive).arg(&hash))?;
     run(Command::new("tar").arg("-xf").arg(&archive).current_dir(&source))?;
@@ -97,15 +95,10 @@ fn copy_dependencies(from: &Path, to: &Path) -> Result {
     run(Command::new("cp").arg("-pR").args(third_party).arg(destination).current_dir(source))
 }
 
-fn git() -> Command {
-    let mut git = Command::new("git");
-    git.current_dir(root());
-    git
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::shell::root;
 
     #[test]
     fn a_missing_commit_is_reported_with_a_remedy() {

@@ -9,7 +9,7 @@ use std::process::Command;
 use crate::apt::{self, apt};
 use crate::bindgen;
 use crate::progress::{Progress, Step};
-use crate::shell::{Result, cargo, output, root, succeeds};
+use crate::shell::{Result, cargo, output, root, rustc_print, succeeds};
 use crate::stamp::Stamp;
 
 pub const TARGET: &str = "wasm32-unknown-unknown";
@@ -179,13 +179,15 @@ pub fn has_target() -> bool {
 
 /// Returns whether the compiler's standard library sources are installed.
 pub fn has_source(rustc: &str) -> bool {
-    sysroot(rustc).is_ok_and(|it| it.join("lib/rustlib/src/rust/library/core/Cargo.toml").exists())
+    let manifest = "lib/rustlib/src/rust/library/core/Cargo.toml";
+    rustc_print(rustc, "sysroot").is_ok_and(|sysroot| Path::new(&sysroot).join(manifest).exists())
 }
 
 /// Finds a WebAssembly linker for Debian's compiler, which does not bundle one.
 fn linker() -> Result<PathBuf> {
-    let host = output(Command::new("rustc").args(["--print", "host-tuple"]))?;
-    let bundled = sysroot("rustc")?.join("lib/rustlib").join(host.trim()).join("bin/rust-lld");
+    let host = rustc_print("rustc", "host-tuple")?;
+    let sysroot = rustc_print("rustc", "sysroot")?;
+    let bundled = Path::new(&sysroot).join("lib/rustlib").join(host).join("bin/rust-lld");
     if bundled.exists() {
         return Ok(bundled);
     }
@@ -193,9 +195,4 @@ fn linker() -> Result<PathBuf> {
         apt(&["lld-19"], "a linker for WebAssembly")?;
     }
     Ok(DEBIAN_LINKER.into())
-}
-
-fn sysroot(rustc: &str) -> Result<PathBuf> {
-    let sysroot = output(Command::new(rustc).args(["--print", "sysroot"]))?;
-    Ok(sysroot.trim().into())
 }

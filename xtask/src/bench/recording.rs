@@ -17,7 +17,7 @@ const WORKLOAD: &str =
 
 /// Measures `binary`, or else a release build. Fails if the overhead is too high.
 pub fn measure(binary: Option<&String>) -> Result {
-    let binary = binary.map_or_else(|| release(""), |path| Ok(PathBuf::from(path)))?;
+    let binary = binary.map_or_else(release, |path| Ok(PathBuf::from(path)))?;
     let mut off = Vec::new();
     let mut on = Vec::new();
     for round in 0..ROUNDS {

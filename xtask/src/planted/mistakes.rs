@@ -4,10 +4,9 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
 use crate::binary::build_executable;
-use crate::shell::{Result, at, cargo, output, root};
+use crate::shell::{Result, at, cargo, git, output, root};
 
 /// The environment variable with the index of the active mistake.
 pub const SWITCH: &str = "ZABLAB_PLANTED";
@@ -64,7 +63,7 @@ fn plant(mistakes: &[Mistake]) -> Result<BTreeMap<&str, String>> {
 /// Builds `zablab-sim` with the mistakes in `directory`, and returns its path.
 pub fn build_simulator(mistakes: &[Mistake], directory: &Path) -> Result<String> {
     let mut changed = plant(mistakes)?;
-    let files = output(Command::new("git").args(["ls-files", "-z"]).current_dir(root()))?;
+    let files = output(git().args(["ls-files", "-z"]))?;
     for file in files.split_terminator('\0') {
         let source = root().join(file);
         let copy = directory.join(file);

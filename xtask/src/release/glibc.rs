@@ -8,7 +8,7 @@ use std::path::Path;
 use std::process::Command;
 
 use crate::install::{pip_install, python_command};
-use crate::shell::{Result, output, root};
+use crate::shell::{Result, output, root, rustc_print};
 
 /// The oldest glibc that the packages run with: that of RHEL 8 and Debian 10.
 pub const VERSION_MIN: &str = "2.28";
@@ -32,12 +32,12 @@ pub fn build_command() -> Result<Command> {
     })?;
 
     let python = Path::new(python_command().get_program()).to_owned();
-    let host = output(Command::new("rustc").args(["--print", "host-tuple"]))?;
+    let host = rustc_print("rustc", "host-tuple")?;
     let cache = root().join("target/zig");
 
     // Cargo searches `~/.cargo/bin` for a subcommand first, so the pinned one is run directly.
     let mut build = Command::new(python.with_file_name("cargo-zigbuild"));
-    build.args(["zigbuild", "--target", &format!("{}.{VERSION_MIN}", host.trim())]);
+    build.args(["zigbuild", "--target", &format!("{host}.{VERSION_MIN}")]);
     build.env("CARGO_ZIGBUILD_PYTHON_PATH", python);
     build.env("CARGO_ZIGBUILD_CACHE_DIR", &cache).env("ZIG_GLOBAL_CACHE_DIR", &cache);
     build.current_dir(root());

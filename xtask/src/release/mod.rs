@@ -12,6 +12,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use crate::files::read;
 use crate::page::SINGLE_FILE;
 use crate::shell::{Result, at, output, root, run};
 
@@ -52,8 +53,7 @@ fn install_script(url: &str) -> Result<String> {
     if !url.ends_with(&format!("/v{VERSION}")) {
         return Err(format!("invalid URL '{url}': expected it to end with the tag v{VERSION}"));
     }
-    let template = packaging_dir(INSTALL_SCRIPT);
-    let template = fs::read_to_string(&template).map_err(at(&template))?;
+    let template = read(&packaging_dir(INSTALL_SCRIPT))?;
     let script = template.replace("@URL@", url).replace("@VERSION@", VERSION);
     Ok(script.replace("@GLIBC@", glibc::VERSION_MIN))
 }

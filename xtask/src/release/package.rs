@@ -7,6 +7,7 @@ use std::process::Command;
 
 use super::programs::{self, Programs};
 use super::{DOC, EXECUTABLE, PLAIN, VERSION, archive_stem, glibc, install, packaging_dir, wheel};
+use crate::files::{empty_dir, read};
 use crate::install::install_wheel_tools;
 use crate::shell::{Result, at, output, root, run, succeeds};
 use crate::{os, page};
@@ -21,9 +22,7 @@ pub fn package(arguments: &[String]) -> Result {
     let programs = select_programs(arguments)?;
     let directory = super::release_dir();
     let stage = directory.join("stage");
-    if stage.exists() {
-        fs::remove_dir_all(&stage).map_err(at(&stage))?;
-    }
+    empty_dir(&stage)?;
 
     // Each package needs its own tools, so a missing one does not prevent the others.
     let mut results = vec![
@@ -97,8 +96,7 @@ fn build_debian_package(programs: &Programs, stage: &Path, directory: &Path) -> 
     let architecture = output(Command::new("dpkg").arg("--print-architecture"))?;
     let size = output(Command::new("du").arg("-sk").arg(&tree))?;
     let control = tree.join("DEBIAN/control");
-    let text = fs::read_to_string(&control)
-        .map_err(at(&control))?
+    let text = read(&control)?
         .replace("@VERSION@", VERSION)
         .replace("@ARCHITECTURE@", architecture.trim())
         .replace("@SIZE@", size.split('\t').next().unwrap_or_default())

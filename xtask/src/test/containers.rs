@@ -7,6 +7,7 @@ use std::process::Command;
 use super::directories::CONTAINER_TESTS;
 use super::rust;
 use super::task::Context;
+use crate::files::empty_dir;
 use crate::shell::{Result, at, root, run};
 use crate::{apt, install, page};
 
@@ -32,10 +33,7 @@ pub fn set_up() -> Result {
         return Ok(());
     }
     let unfinished = base.with_file_name("unfinished");
-    if unfinished.exists() {
-        fs::remove_dir_all(&unfinished).map_err(at(&unfinished))?;
-    }
-    fs::create_dir_all(&unfinished).map_err(at(&unfinished))?;
+    empty_dir(&unfinished)?;
 
     // If debootstrap is interrupted, its mounts end with the namespace.
     let mut debootstrap = Command::new("unshare");

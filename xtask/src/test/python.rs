@@ -1,12 +1,11 @@
 //! The tasks that check the Python package and its wheel.
 
-use std::fs;
-
 use super::rust;
 use super::task::Context;
+use crate::files::empty_dir;
 use crate::release::programs::Programs;
 use crate::release::wheel;
-use crate::shell::{Result, at, root};
+use crate::shell::{Result, root};
 use crate::{install, page};
 
 /// Builds a wheel from the tests' programs, and tests it in a new virtual environment.
@@ -15,9 +14,7 @@ use crate::{install, page};
 /// files. The release workflow runs the same tests on the wheels of `cargo xtask package`.
 pub fn wheel(context: &mut Context) -> Result {
     let directory = root().join("target/wheel");
-    if directory.exists() {
-        fs::remove_dir_all(&directory).map_err(at(&directory))?;
-    }
+    empty_dir(&directory)?;
 
     let server = rust::server_binary()?.clone();
     let simulator = rust::simulator_binary()?.path.clone();

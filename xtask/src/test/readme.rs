@@ -3,15 +3,15 @@
 //! It runs before the other builds, so that it cannot depend on their files or on the page's
 //! development packages.
 
-use std::fs;
 use std::io::{BufRead, BufReader};
 use std::net::{Ipv4Addr, TcpListener};
 use std::process::{Child, Command, Stdio};
 
 use super::task::Context;
+use crate::files::{empty_dir, read};
 use crate::page::Edition;
 use crate::page::output_dir;
-use crate::shell::{Result, at, cargo, output, root, succeeds};
+use crate::shell::{Result, cargo, output, root, succeeds};
 
 /// The HTTP port, and the client, quorum and election ports of three servers.
 const DEFAULT_PORTS: [u16; 10] = [8080, 2181, 2182, 2183, 3181, 3182, 3183, 4181, 4182, 4183];
@@ -44,10 +44,7 @@ pub fn up(context: &mut Context) -> Result {
 fn start(context: &Context) -> Result<Up> {
     // The servers' data goes into the working directory, and the developer's must stay untouched.
     let directory = root().join("target/readme");
-    if directory.exists() {
-        fs::remove_dir_all(&directory).map_err(at(&directory))?;
-    }
-    fs::create_dir_all(&directory).map_err(at(&directory))?;
+    empty_dir(&directory)?;
 
     let mut up = cargo();
     up.args(["xtask", "up"]).current_dir(directory).stdin(Stdio::null()).stdout(Stdio::piped());
@@ -62,7 +59,7 @@ fn start(context: &Context) -> Result<Up> {
 fn check_lab(url: &str) -> Result {
     let page = output(Command::new("curl").args(["-fsS", "--noproxy", "*", "-m", "60", url]))?;
     let built = output_dir(Edition::Local).join("index.html");
-    if page != fs::read_to_string(&built).map_err(at(&built))? {
+    if page != read(&built)? {
         return Err(format!("{url} does not serve {}", built.display()));
     }
     Ok(())

@@ -5,21 +5,19 @@
 //! documentation with the arguments that were meant for the doctests.
 
 use std::env;
-use std::fs;
 use std::process::{Command, ExitCode};
 
 use super::rust;
 use super::task::Context;
-use crate::shell::{Result, at, root, run};
+use crate::files::empty_dir;
+use crate::shell::{Result, root, run};
 
 const LIBRARIES: [&str; 2] = ["zablab_core", "zablab_sim"];
 const OUTPUT_DIR: &str = "target/rustdoc";
 
 pub fn check(context: &mut Context) -> Result {
     let directory = root().join(OUTPUT_DIR);
-    if directory.exists() {
-        fs::remove_dir_all(&directory).map_err(at(&directory))?;
-    }
+    empty_dir(&directory)?;
 
     let xtask = env::current_exe().expect("the system knows the path of this executable");
     context.run(rust::workspace("test").arg("--doc").env("RUSTDOC", xtask))?;

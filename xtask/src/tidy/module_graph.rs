@@ -4,9 +4,9 @@
 //! defining module. It omits tests and attributes.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 use std::path::{Path, PathBuf};
 
+use crate::files::{read, rust_files};
 use crate::shell::Result;
 
 /// The path of a module within its crate. The crate root has an empty path.
@@ -24,15 +24,15 @@ pub(super) struct ModuleGraph {
 
 impl ModuleGraph {
     pub(super) fn read(root: &Path, dir: &str) -> Result<ModuleGraph> {
-        let mut texts = BTreeMap::new();
-        collect(&root.join(dir), &Vec::new(), &mut texts)?;
         let mut graph = ModuleGraph::default();
-        for (module, (path, _)) in &texts {
-            let path = path.strip_prefix(root).unwrap_or(path).to_owned();
-            graph.files.insert(module.clone(), path);
+        for file in rust_files(&root.join(dir))? {
+            let path = file.strip_prefix(root).unwrap_or(&file);
+            if let Some(module) = module_of(path.strip_prefix(dir).unwrap_or(path)) {
+                graph.files.insert(module, path.to_owned());
+            }
         }
-        for (module, (_, text)) in &texts {
-            graph.add_imports(module, text);
+        for (module, path) in graph.files.clone() {
+            graph.add_imports(&module, &read(&root.join(path))?);
         }
         Ok(graph)
     }
@@ -146,28 +146,15 @@ fn parse_module(name: &str) -> Module {
     name.split("::").filter(|it| !it.is_empty()).map(str::to_owned).collect()
 }
 
-/// Reads the source files under `dir` into `texts`, except tests and binaries.
-fn collect(dir: &Path, module: &Module, texts: &mut BTreeMap<Module, (PathBuf, String)>) -> Result {
-    let failed = |error| format!("{}: {error}", dir.display());
-    for entry in fs::read_dir(dir).map_err(failed)? {
-        let path = entry.map_err(failed)?.path();
-        let name = path.file_stem().and_then(|name| name.to_str()).unwrap_or("").to_owned();
-        if name == "tests" || name == "bin" {
-            continue;
-        }
-        let mut inner = module.clone();
-        if !["mod", "lib", "main"].contains(&name.as_str()) {
-            inner.push(name);
-        }
-        if path.is_dir() {
-            collect(&path, &inner, texts)?;
-        } else if path.extension().is_some_and(|extension| extension == "rs") {
-            let text = fs::read_to_string(&path);
-            let text = text.map_err(|error| format!("{}: {error}", path.display()))?;
-            texts.insert(inner, (path, text));
-        }
+/// Returns the module of a file below the crate's directory, except for tests and binaries.
+fn module_of(file: &Path) -> Option<Module> {
+    let stem = file.with_extension("");
+    let mut module: Module = stem.iter().map(|name| name.to_string_lossy().into_owned()).collect();
+    if module.iter().any(|name| name == "tests" || name == "bin") {
+        return None;
     }
-    Ok(())
+    module.retain(|name| !["mod", "lib", "main"].contains(&name.as_str()));
+    Some(module)
 }
 
 /// Returns the source before its test module, without comments and attributes.

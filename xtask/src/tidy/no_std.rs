@@ -3,9 +3,9 @@
 
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
-use crate::shell::{Result, at, cargo, output, root, run};
+use crate::files::empty_dir;
+use crate::shell::{Result, at, cargo, root, run, rustc_print};
 
 const TARGET_DIR: &str = "target/no-std";
 /// File name prefixes of the libraries that the sysroot keeps.
@@ -14,10 +14,10 @@ const LIBRARIES: [&str; 4] =
 
 /// Fails if the core does not compile without `std`.
 pub fn check() -> Result {
-    let host = rustc_print("host-tuple")?;
+    let host = rustc_print("rustc", "host-tuple")?;
     let sysroot = root().join(TARGET_DIR).join("sysroot");
     let libraries = sysroot.join("lib/rustlib").join(&host).join("lib");
-    copy_libraries(Path::new(&rustc_print("target-libdir")?), &libraries)?;
+    copy_libraries(Path::new(&rustc_print("rustc", "target-libdir")?), &libraries)?;
 
     let mut check = cargo();
     check.args(["check", "--quiet", "--locked", "--profile", "ci", "--package", "zablab-core"]);
@@ -28,10 +28,7 @@ pub fn check() -> Result {
 
 /// Replaces the directory `to` with the [`LIBRARIES`] in `from`.
 fn copy_libraries(from: &Path, to: &Path) -> Result {
-    if to.exists() {
-        fs::remove_dir_all(to).map_err(at(to))?;
-    }
-    fs::create_dir_all(to).map_err(at(to))?;
+    empty_dir(to)?;
     for entry in fs::read_dir(from).map_err(at(from))? {
         let name = entry.map_err(at(from))?.file_name();
         if LIBRARIES.iter().any(|prefix| name.to_string_lossy().starts_with(prefix)) {
@@ -39,8 +36,4 @@ fn copy_libraries(from: &Path, to: &Path) -> Result {
         }
     }
     Ok(())
-}
-
-fn rustc_print(what: &str) -> Result<String> {
-    Ok(output(Command::new("rustc").args(["--print", what]))?.trim().to_owned())
 }

@@ -1,10 +1,10 @@
 //! Checks that the packages that the project is required to be built with are in use.
 
-use std::fs;
 use std::path::Path;
 
 use super::Problem;
-use crate::shell::{Result, at};
+use crate::files::{read, rust_files};
+use crate::shell::Result;
 
 /// Each required package, and the crate that uses it. `wasm/README.md` says what for.
 const REQUIRED: [(&str, &str); 7] = [
@@ -31,12 +31,8 @@ pub fn check(root: &Path) -> Result<Vec<Problem>> {
 }
 
 fn is_used_in(path: &Path, package: &str) -> Result<bool> {
-    if path.is_file() {
-        let is_rust = path.extension().is_some_and(|it| it == "rs");
-        return Ok(is_rust && refers_to(&fs::read_to_string(path).map_err(at(path))?, package));
-    }
-    for entry in fs::read_dir(path).map_err(at(path))? {
-        if is_used_in(&entry.map_err(at(path))?.path(), package)? {
+    for file in rust_files(path)? {
+        if refers_to(&read(&file)?, package) {
             return Ok(true);
         }
     }

@@ -1,10 +1,10 @@
 //! Checks individual files: length, line width, panicking shortcuts, local paths and unused files.
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use super::{Problem, platform, revisions, unreached_tests};
+use crate::files::{files_below, read};
 use crate::shell::Result;
 
 /// The maximum number of lines in a source file.
@@ -19,8 +19,6 @@ const UNLIMITED: &[&str] = &[
 ];
 /// The maximum line width. rustfmt does not enforce it for comments.
 const COLUMNS_MAX: usize = 100;
-/// Directories that contain no sources.
-const SKIPPED_DIRS: &[&str] = &["target", "node_modules", ".git", "zablab-data"];
 /// The extensions of the files to check.
 const TEXT_EXTENSIONS: &[&str] =
     &["rs", "toml", "md", "txt", "ts", "svelte", "js", "py", "html", "css", "json"];
@@ -29,8 +27,9 @@ const PRODUCTION: &[&str] = &["cli-common", "core", "explain", "native", "sim"];
 
 /// Returns the problems of all files under `root`.
 pub fn check(root: &Path) -> Result<Vec<Problem>> {
-    let mut paths = Vec::new();
-    collect(root, Path::new(""), &mut paths)?;
+    let files = files_below(root)?;
+    let paths: Vec<PathBuf> =
+        files.iter().flat_map(|file| file.strip_prefix(root)).map(Path::to_owned).collect();
     let reachable = reachable_files(root, &paths)?;
 
     let mut problems = Vec::new();
@@ -39,7 +38,7 @@ pub fn check(root: &Path) -> Result<Vec<Problem>> {
         if !TEXT_EXTENSIONS.contains(&extension.as_str()) {
             continue;
         }
-        let Ok(text) = read(root, &path) else { continue };
+        let Ok(text) = read(&root.join(&path)) else { continue };
         let mut report = |line, message: &str| {
             problems.push(Problem { path: path.clone(), line, message: message.to_owned() });
         };
@@ -130,7 +129,7 @@ fn reachable_files(root: &Path, paths: &[PathBuf]) -> Result<BTreeSet<PathBuf>> 
     let mut waiting: Vec<PathBuf> =
         paths.iter().filter(|path| is_crate_root(path)).cloned().collect();
     while let Some(path) = waiting.pop() {
-        let text = read(root, &path)?;
+        let text = read(&root.join(&path))?;
         let dir = module_dir(&path);
         let beside = declared_modules(&text).map(|name| dir.join(format!("{name}.rs")));
         let inside = declared_modules(&text).map(|name| dir.join(name).join("mod.rs"));
@@ -189,29 +188,6 @@ fn declared_modules(text: &str) -> impl Iterator<Item = &str> {
 /// Returns the paths in `#[path = "…"]` attributes.
 fn path_attributes(text: &str) -> impl Iterator<Item = &str> {
     text.lines().filter_map(|line| line.trim().strip_prefix("#[path = \"")?.strip_suffix("\"]"))
-}
-
-fn collect(root: &Path, dir: &Path, paths: &mut Vec<PathBuf>) -> Result {
-    let failed = |error: std::io::Error| format!("{}: {error}", root.join(dir).display());
-    for entry in fs::read_dir(root.join(dir)).map_err(failed)? {
-        let entry = entry.map_err(failed)?;
-        let name = entry.file_name();
-        let kind = entry.file_type().map_err(failed)?;
-        if SKIPPED_DIRS.contains(&name.to_string_lossy().as_ref()) {
-            continue;
-        }
-        if kind.is_dir() {
-            collect(root, &dir.join(name), paths)?;
-        } else if kind.is_file() {
-            paths.push(dir.join(name));
-        }
-    }
-    paths.sort();
-    Ok(())
-}
-
-fn read(root: &Path, path: &Path) -> Result<String> {
-    fs::read_to_string(root.join(path)).map_err(|error| format!("{}: {error}", path.display()))
 }
 
 #[cfg(test)]
