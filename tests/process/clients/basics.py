@@ -5,6 +5,7 @@ HOSTS is a connect string; what is written through all of it is read back on eac
 import sys
 import threading
 
+from checks import raises
 from kazoo.client import KazooClient
 from kazoo.exceptions import (
     BadVersionError,
@@ -23,14 +24,6 @@ def connect(hosts):
     client = KazooClient(hosts=hosts, timeout=10)
     client.start(timeout=WAIT_SECONDS)
     return client
-
-
-def raises(error, call, *arguments, **options):
-    try:
-        call(*arguments, **options)
-    except error:
-        return
-    raise AssertionError(f"{call.__name__}{arguments} does not raise {error.__name__}")
 
 
 def create_get_set_delete(zk):

@@ -9,6 +9,7 @@ import struct
 import sys
 import time
 
+from checks import raises
 from kazoo.client import KazooClient
 from kazoo.exceptions import NotReadOnlyCallError
 from kazoo.handlers.threading import KazooTimeoutError
@@ -31,14 +32,6 @@ def write(hosts):
     zk.stop()
 
 
-def refused(zk, call, *arguments):
-    try:
-        call(*arguments)
-    except NotReadOnlyCallError:
-        return
-    raise AssertionError(f"{call.__name__}{arguments} was done without a leader")
-
-
 def wait_for_idle_session_to_expire(address: str) -> None:
     """Opens a read-only session that sends no pings, and waits until the server closes it."""
     host, port = address.rsplit(":", 1)
@@ -56,10 +49,10 @@ def read(hosts):
     assert (data, stat.version) == (b"one", 0), (data, stat)
     assert "read-only" in zk.get_children("/", watch=lambda event: None)
     assert zk.exists("/missing") is None
-    refused(zk, zk.create, "/refused")
-    refused(zk, zk.set, "/read-only", b"two")
-    refused(zk, zk.delete, "/read-only")
-    refused(zk, zk.sync, "/")
+    raises(NotReadOnlyCallError, zk.create, "/refused")
+    raises(NotReadOnlyCallError, zk.set, "/read-only", b"two")
+    raises(NotReadOnlyCallError, zk.delete, "/read-only")
+    raises(NotReadOnlyCallError, zk.sync, "/")
     # Pings keep this session alive while a newer one with the same timeout expires.
     session = zk.client_id
     wait_for_idle_session_to_expire(hosts)

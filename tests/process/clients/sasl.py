@@ -3,6 +3,7 @@ the super user boss with the password bosssecret."""
 import sys
 import threading
 
+from checks import raises
 from kazoo.client import KazooClient
 from kazoo.exceptions import NoAuthError
 from kazoo.protocol.states import KeeperState
@@ -25,14 +26,6 @@ def connect(hosts, *credentials):
     return client
 
 
-def refused(call, *arguments):
-    try:
-        call(*arguments)
-    except NoAuthError:
-        return
-    raise AssertionError(f"{call.__name__}{arguments} was allowed")
-
-
 def main(hosts):
     bob = connect(hosts, "bob", "bobsecret")
     bob.create("/bobs", b"mine", acl=[make_acl("sasl", "bob", all=True)])
@@ -40,8 +33,8 @@ def main(hosts):
     bob.stop()
 
     anonymous = connect(hosts)
-    refused(anonymous.get, "/bobs")
-    refused(anonymous.set, "/bobs", b"yours")
+    raises(NoAuthError, anonymous.get, "/bobs")
+    raises(NoAuthError, anonymous.set, "/bobs", b"yours")
     anonymous.stop()
 
     boss = connect(hosts, "boss", "bosssecret")

@@ -5,6 +5,7 @@ import socket
 import ssl
 import sys
 
+from checks import raises
 from kazoo.client import KazooClient
 from kazoo.exceptions import NoAuthError
 from kazoo.handlers.threading import KazooTimeoutError
@@ -45,14 +46,6 @@ def not_let_in(client):
     raise AssertionError("it was let in")
 
 
-def no_auth(call, *arguments):
-    try:
-        call(*arguments)
-    except NoAuthError:
-        return
-    raise AssertionError(f"{call.__name__}{arguments} was allowed")
-
-
 def word(host, folder, word):
     """The answer to a four-letter word over TLS."""
     context = ssl.create_default_context(cafile=f"{folder}/root.crt")
@@ -76,8 +69,8 @@ def bobs_own(hosts, others, folder):
     acls, _ = bob.get_acls("/mine")
     assert [(acl.id.scheme, acl.id.id) for acl in acls] == [("x509", BOB)], acls
     plain_client = connect_plain(others)
-    no_auth(plain_client.get, "/bobs")
-    no_auth(plain_client.set, "/mine", b"yours")
+    raises(NoAuthError, plain_client.get, "/bobs")
+    raises(NoAuthError, plain_client.set, "/mine", b"yours")
     plain_client.stop()
     boss = connect(hosts, folder, "boss")
     boss.set("/bobs", b"seen")
