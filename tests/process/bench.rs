@@ -4,7 +4,7 @@
 use std::process::{Child, Command, Stdio};
 
 use serde_json::{Value, json};
-use zablab_harness::{Ensemble, STARTUP_TIMEOUT, finish, free_ports, signal, wait_until, zablab};
+use zablab_harness::{Ensemble, STARTUP_TIMEOUT, cli, free_ports, signal, wait_until, zablab};
 
 fn start(hosts: &str, words: &str, more: &[&str]) -> Child {
     let mut bench = Command::new(zablab());
@@ -20,12 +20,6 @@ fn wait_for_report(bench: Child, code: i32) -> Value {
     assert_eq!(output.status.code(), Some(code), "{output:?}");
     let said = String::from_utf8_lossy(&output.stderr);
     serde_json::from_slice(&output.stdout).unwrap_or_else(|_| said.into())
-}
-
-fn cli(hosts: &str, line: &str) -> String {
-    let mut cli = Command::new(zablab());
-    cli.args(["cli", "--server", hosts]).args(line.split(' '));
-    finish(cli, "", STARTUP_TIMEOUT).trim().to_owned()
 }
 
 #[test]

@@ -54,11 +54,11 @@ fn reads_jvm_options_from_environment_and_java_env() {
     let server = Standalone::new("");
     let script = "export JVMFLAGS=\"$JVMFLAGS -Xmx1g \\\n \
                   -Dzookeeper.DigestAuthenticationProvider.digestAlg=SHA-256\"\n";
-    fs::write(server.folder.path().join("java.env"), script).expect("directory is writable");
+    fs::write(server.path("java.env"), script).expect("directory is writable");
     let mut start = server.command("start");
     start.env("SERVER_JVMFLAGS", "-Dzookeeper.4lw.commands.whitelist=ruok");
     start.env("JVMFLAGS", "-Dzookeeper.extendedTypesEnabled=true");
-    finish(start, "", TIMEOUT);
+    finish(&mut start, "", TIMEOUT);
     assert_eq!(four_letter(server.port, "ruok").as_deref(), Some("imok"));
     assert!(mode(server.port).is_some(), "srvr should always be allowed");
     let commands = "addauth digest bob:secret\ncreate -t 60000 /a x auth::cdrwa\ngetAcl /a\n";
@@ -87,7 +87,7 @@ fn accepts_host_aliases_and_shows_warnings_with_errors() {
 #[test]
 fn standalone_server_ignores_ensemble_settings() {
     let server = Standalone::new("initLimit=0\nsyncLimit=0\n");
-    let folder = server.folder.path().join("data/version-2");
+    let folder = server.path("data/version-2");
     fs::create_dir(&folder).expect("directory is created");
     fs::write(folder.join("acceptedEpoch"), "").expect("directory is writable");
     server.expect("start", 0);

@@ -28,7 +28,7 @@ fn generated_zoo_cfg(variables: &[(&str, &str)]) -> String {
     let folder = TempDir::new();
     let mut cat = entry(&folder, &["cat", "zoo.cfg"]);
     cat.envs(variables.iter().copied());
-    finish(cat, "", STARTUP_TIMEOUT)
+    finish(&mut cat, "", STARTUP_TIMEOUT)
 }
 
 /// Returns the script that the lab's editor makes from a pasted text.
@@ -72,7 +72,7 @@ fn entrypoint_adds_a_client_port_only_if_the_server_has_none() {
 fn chosen_log_dir(folder: &TempDir) -> String {
     let mut cat = entry(folder, &["cat", "zoo.cfg"]);
     cat.env("ZOO_DATA_DIR", folder.path().join("data")).env("ZOO_DATA_LOG_DIR", "logs");
-    let zoo_cfg = finish(cat, "", STARTUP_TIMEOUT);
+    let zoo_cfg = finish(&mut cat, "", STARTUP_TIMEOUT);
     let chosen = zoo_cfg.lines().find_map(|line| line.strip_prefix("dataLogDir="));
     chosen.expect("a dataLogDir").replace(&format!("{}/", folder.path().display()), "")
 }
@@ -131,7 +131,7 @@ fn entrypoint_generates_same_files_as_official_image() {
     let files = |folder: &TempDir, variables: &[(&str, &str)]| {
         let mut cat = entry(folder, &["cat", "zoo.cfg", "myid"]);
         cat.envs(variables.iter().copied());
-        finish(cat, "", STARTUP_TIMEOUT)
+        finish(&mut cat, "", STARTUP_TIMEOUT)
     };
     let usual = "dataDir=.\ndataLogDir=./datalog\ntickTime=2000\ninitLimit=5\nsyncLimit=2\n\
         autopurge.snapRetainCount=3\nautopurge.purgeInterval=0\nmaxClientCnxns=60\n\
@@ -177,7 +177,7 @@ fn three_containers_form_ensemble() {
     });
     for (id, port, folder) in &servers {
         let mode = wait_for(STARTUP_TIMEOUT, || mode(*port)).expect("server starts serving");
-        let run = |command: &[&str]| finish(entry(folder, command), "", STARTUP_TIMEOUT);
+        let run = |command: &[&str]| finish(&mut entry(folder, command), "", STARTUP_TIMEOUT);
         assert!(run(&["zkServer.sh", "status"]).contains(&format!("Mode: {mode}\n")));
         let (host, below_the_last) = (format!("127.0.0.1:{port}"), "/a".repeat(usize::from(*id)));
         run(&["zkCli.sh", "-server", &host, "create", &below_the_last]);

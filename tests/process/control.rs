@@ -2,10 +2,9 @@
 
 use std::fs;
 use std::os::unix::net::UnixDatagram;
-use std::process::Command;
 
 use zablab_harness::{
-    Ensemble, STARTUP_TIMEOUT, Standalone, finish, four_letter, signal, wait_for, zablab,
+    Ensemble, STARTUP_TIMEOUT, Standalone, capture, finish, four_letter, signal, wait_for,
 };
 
 use super::certificates::Certificates;
@@ -16,7 +15,7 @@ fn service_commands_match_zk_server_output() {
     let not_running = "Error contacting service. It is probably not running.";
     assert!(server.expect("status", 1).contains(not_running));
     assert_eq!(server.expect("start", 0), "Starting zookeeper ... STARTED\n");
-    let pid_path = server.folder.path().join("data").join("zookeeper_server.pid");
+    let pid_path = server.path("data").join("zookeeper_server.pid");
     let pid = fs::read_to_string(&pid_path).expect("pid file exists");
     let again = format!("Starting zookeeper ... already running as process {}.\n", pid.trim());
     assert_eq!(server.expect("start", 1), again);
@@ -38,11 +37,10 @@ fn service_commands_match_zk_server_output() {
 /// A response on the client port does not prove that the new server started.
 #[test]
 fn start_fails_if_client_port_is_in_use() {
-    let first = Standalone::new("");
-    first.expect("start", 0);
+    let first = Standalone::started("");
     let second = Standalone::on(first.port, "");
     assert_eq!(second.expect("start", 1), "Starting zookeeper ... FAILED TO START\n");
-    assert!(!second.folder.path().join("data/zookeeper_server.pid").exists());
+    assert!(!second.path("data/zookeeper_server.pid").exists());
     assert!(second.expect("status", 1).contains("It is probably not running."));
     assert!(first.expect("status", 0).ends_with("Mode: standalone\n"));
 }
@@ -50,10 +48,9 @@ fn start_fails_if_client_port_is_in_use() {
 /// The kernel may take a while to release the resources of a killed process, including its locks.
 #[test]
 fn starts_immediately_after_sigkill() {
-    let server = Standalone::new("");
-    server.expect("start", 0);
+    let server = Standalone::started("");
     for _ in 0..10 {
-        let pid = fs::read_to_string(server.folder.path().join("data/zookeeper_server.pid"));
+        let pid = fs::read_to_string(server.path("data/zookeeper_server.pid"));
         signal("KILL", pid.expect("pid file exists").trim().parse().expect("a pid"));
         assert_eq!(server.expect("start", 0), "Starting zookeeper ... STARTED\n");
     }
@@ -61,8 +58,7 @@ fn starts_immediately_after_sigkill() {
 
 #[test]
 fn only_whitelisted_words_are_answered() {
-    let server = Standalone::new("");
-    server.expect("start", 0);
+    let server = Standalone::started("");
     let answer = |word| four_letter(server.port, word).expect("server is listening");
     assert!(answer("srvr").contains("Mode: standalone\n"));
     for word in ["ruok", "stat", "mntr", "conf", "isro"] {
@@ -72,7 +68,7 @@ fn only_whitelisted_words_are_answered() {
 }
 
 #[test]
-fn four_letter_words_answer_on_an_ensemble() {
+fn four_letter_words_and_status_answer_on_an_ensemble() {
     let ensemble = Ensemble::supervised(3, &[]);
     let leader = ensemble.leader();
     for id in ensemble.ids() {
@@ -88,21 +84,11 @@ fn four_letter_words_answer_on_an_ensemble() {
         assert!(conf.contains(&format!("clientPort={port}\n")), "{conf}");
         assert!(conf.contains(&format!("serverId={id}\n")), "{conf}");
         assert!(conf.contains("membership: \n"), "{conf}");
+
+        let status = capture(&mut ensemble.command(id, "status"));
+        assert!(status.stdout.ends_with(&format!("Mode: {mode}\n")), "{status:?}");
     }
     assert_eq!(ensemble.metric(leader, "zk_synced_followers"), 2);
-}
-
-#[test]
-fn status_names_each_servers_role() {
-    let ensemble = Ensemble::supervised(3, &[]);
-    let leader = ensemble.leader();
-    for id in ensemble.ids() {
-        let config = ensemble.server_dir(id).join("zoo.cfg");
-        let output = Command::new(zablab()).arg("status").arg(config).output();
-        let output = output.expect("the binary starts");
-        let mode = if id == leader { "Mode: leader\n" } else { "Mode: follower\n" };
-        assert!(String::from_utf8_lossy(&output.stdout).ends_with(mode), "{output:?}");
-    }
 }
 
 #[test]
@@ -129,9 +115,7 @@ fn server_removed_by_reconfig_reports_status() {
         |conf: &String| conf.contains("server.") && !conf.contains(&format!("server.{gone}="));
     let conf = wait_for(STARTUP_TIMEOUT, || four_letter(ensemble.port(gone), "conf").filter(knows));
     assert!(conf.expect("removed server keeps following").contains("quorumPort="));
-    let mut status = Command::new(zablab());
-    status.arg("status").arg(ensemble.server_dir(gone).join("zoo.cfg"));
-    assert!(finish(status, "", STARTUP_TIMEOUT).contains("Mode: follower\n"));
+    capture(&mut ensemble.command(gone, "status")).expect(0, "Mode: follower\n");
     assert_eq!(ensemble.metric(leader, "zk_quorum_size"), 2);
     assert_eq!(ensemble.metric(leader, "zk_synced_non_voting_followers"), 1);
 }
@@ -139,12 +123,12 @@ fn server_removed_by_reconfig_reports_status() {
 #[test]
 fn notifies_systemd_when_ready() {
     let server = Standalone::new("");
-    let path = server.folder.path().join("notify");
+    let path = server.path("notify");
     let systemd = UnixDatagram::bind(&path).expect("socket binds");
     systemd.set_read_timeout(Some(STARTUP_TIMEOUT)).expect("socket option is set");
     let mut start = server.command("start");
     start.env("NOTIFY_SOCKET", path);
-    finish(start, "", STARTUP_TIMEOUT);
+    finish(&mut start, "", STARTUP_TIMEOUT);
     let mut message = [0; 16];
     let length = systemd.recv(&mut message).expect("notification arrives");
     assert_eq!(&message[..length], b"READY=1");

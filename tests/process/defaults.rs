@@ -1,20 +1,14 @@
 //! Tests the defaults that involve a server's files, logs and recordings. `sim/tests/defaults.rs`
 //! tests the protocol's rules.
 
-use std::collections::BTreeMap;
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
-use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use zablab_harness::requests::{create, create_ephemeral};
-use zablab_harness::{Ensemble, Fault, RawSession, Session, Timeouts, zablab};
+use zablab_harness::{
+    Ensemble, Fault, RawSession, Session, Timeouts, capture, cli_command, contents,
+};
 use zablab_sim::recorded::{StopReason, replay};
-
-fn files_in(dir: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
-    let paths = fs::read_dir(dir).expect("a directory").map(|it| it.expect("an entry").path());
-    paths.map(|path| (path.clone(), fs::read(path).expect("a file"))).collect()
-}
 
 fn can_resume(ensemble: &Ensemble, session: Session) -> bool {
     RawSession::resume(ensemble.address(1), session, Timeouts::DEFAULT).is_ok()
@@ -30,9 +24,7 @@ fn an_empty_voter_says_whom_it_waits_for_and_initialize_skips_the_wait() {
     ensemble.spawn(2);
     ensemble.spawn(3);
     ensemble.wait_for_line(3, "so it waits for server 1 before");
-    let mut status = Command::new(zablab());
-    let output = status.arg("status").arg(ensemble.server_dir(3).join("zoo.cfg")).output();
-    let printed = String::from_utf8(output.expect("the binary starts").stdout).expect("UTF-8");
+    let printed = capture(&mut ensemble.command(3, "status")).stdout;
     assert!(printed.contains("waits for server 1") && printed.contains("initialize"), "{printed}");
 
     ensemble.crash(3);
@@ -48,14 +40,14 @@ fn a_former_standalone_server_stops_with_its_files_unchanged() {
     ensemble.write(1, 1);
     ensemble.inject(Fault::Stop, &[1]);
     let files = ensemble.data_dir(1).join("version-2");
-    let before = files_in(&files);
+    let before = contents(&files);
 
     ensemble.spawn_with(2, "");
     ensemble.serve_with(3, "");
     ensemble.configure(1, "");
     let log = ensemble.expect_start_failure(1);
     assert!(log.contains("has only run standalone") && log.contains("start this server first"));
-    assert!(files_in(&files) == before, "{:?}", files_in(&files).keys());
+    assert!(contents(&files) == before, "{:?}", contents(&files).keys());
 
     // The first remedy of the message.
     ensemble.inject(Fault::Crash, &[2, 3]);
@@ -94,7 +86,7 @@ fn other_users_cannot_read_data_files() {
     ensemble.inject(Fault::Stop, &[1]);
 
     let data = ensemble.data_dir(1);
-    let files = files_in(&data.join("version-2")).into_keys().chain([data.join("sessionSecret")]);
+    let files = contents(&data.join("version-2")).into_keys().chain([data.join("sessionSecret")]);
     for path in files {
         let mode = fs::metadata(&path).expect("the file exists").permissions().mode();
         assert_eq!(mode & 0o007, 0, "{}", path.display());
@@ -107,9 +99,9 @@ fn a_recording_has_no_password_and_replays_exactly() {
     let ensemble = Ensemble::supervised(1, &options);
     let login = "addauth digest alice:the-password\n";
     ensemble.cli(1, &format!("{login}create /private x auth::cdrwa\nget /private\n"));
-    let mut rejected = Command::new(zablab());
-    rejected.args(["cli", "--server", &ensemble.hosts([1]), "addauth", "bearer", "the-token"]);
-    assert!(!rejected.output().expect("the binary starts").status.success());
+    let rejected =
+        capture(cli_command(&ensemble.hosts([1])).args(["addauth", "bearer", "the-token"]));
+    assert_ne!(rejected.code, Some(0));
 
     let mut client = ensemble.connect(1);
     client.expect_success(&create_ephemeral("/lock"));

@@ -6,7 +6,7 @@ use std::process::Command;
 use std::time::Duration;
 
 use zablab_harness::{
-    Ensemble, RawSession, STARTUP_TIMEOUT, Timeouts, finish, loopback, wait_for, zablab,
+    Ensemble, RawSession, STARTUP_TIMEOUT, Timeouts, cli_command, finish, loopback, wait_for,
 };
 
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -23,10 +23,9 @@ fn idle_connections_do_not_block_clients_or_crash_server() {
     let crowd: Vec<TcpStream> = (0..500).map_while(|number| call(number).ok()).collect();
     assert_eq!(crowd.len(), 500, "the kernel should accept all connections");
     for path in ["/one", "/two"] {
-        let mut client = Command::new(zablab());
-        client.args(["cli", "--wait-for-connection", "--server", &ensemble.all_hosts()]);
-        client.args(["create", path]);
-        assert_eq!(finish(client, "", TIMEOUT), format!("Created {path}\n"));
+        let mut client = cli_command(&ensemble.all_hosts());
+        client.args(["--wait-for-connection", "create", path]);
+        assert_eq!(finish(&mut client, "", TIMEOUT), format!("Created {path}\n"));
     }
 }
 

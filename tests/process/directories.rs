@@ -4,9 +4,8 @@
 use std::fs;
 use std::os::unix::fs::symlink;
 use std::path::PathBuf;
-use std::process::Stdio;
 
-use zablab_harness::{Standalone, free_ports};
+use zablab_harness::{Standalone, capture, free_ports};
 
 /// A stopped server that has stored the znode `/kept`.
 struct Fixture(Standalone);
@@ -140,13 +139,12 @@ impl Fixture {
     }
 
     fn path(&self, name: &str) -> PathBuf {
-        self.0.folder.path().join(name)
+        self.0.path(name)
     }
 
     /// Appends lines to `zoo.cfg`, where the last value of a key counts.
     fn configure(&self, lines: &str) {
-        let text = fs::read_to_string(self.0.config()).expect("file exists");
-        fs::write(self.0.config(), format!("{text}{lines}\n")).expect("file is writable");
+        self.0.append_config(&format!("{lines}\n"));
     }
 
     fn set_dirs(&self, data: &str, logs: &str) {
@@ -182,11 +180,11 @@ impl Fixture {
 
     #[track_caller]
     fn assert_fails(&self, command: &str, options: &[&str], code: i32, cause: &str) {
-        let output = self.0.command(command).args(options).stdin(Stdio::null()).output();
-        let output = output.expect("command starts");
-        let errors = String::from_utf8_lossy(&output.stderr);
-        assert!(errors.contains(cause), "{command}: {errors}");
-        assert_eq!(output.status.code(), Some(code), "{command}: {errors}");
+        let output = capture(self.0.command(command).args(options));
+        assert!(
+            output.code == Some(code) && output.stderr.contains(cause),
+            "{command}: {output:?}"
+        );
     }
 
     #[track_caller]

@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use zablab_harness::requests::create;
 use zablab_harness::{
-    ChildProcess, Ensemble, Fault, RawSession, STARTUP_TIMEOUT, Session, TempDir, Timeouts, finish,
-    signal, wait_for_line, wait_until, zablab,
+    ChildProcess, Ensemble, Fault, RawSession, STARTUP_TIMEOUT, Session, TempDir, Timeouts,
+    cli_command, finish, signal, wait_for_line, wait_until, zablab,
 };
 
 /// Returns a launcher with these `strace` options, if `strace` works here.
@@ -60,9 +60,9 @@ fn a_log_whose_sync_failed_is_replaced_by_a_synced_copy_before_the_mark_covers_i
     let Some(strace) = traced(&fail) else { return };
     server.set_launcher(1, strace);
     server.start_all();
-    let mut cli = Command::new(zablab());
-    cli.args(["cli", "--server", &server.all_hosts(), "create", "/a"]);
-    let client = ChildProcess::start(cli.stdout(Stdio::null()).stderr(Stdio::null()));
+    let mut cli = cli_command(&server.all_hosts());
+    cli.args(["create", "/a"]).stdout(Stdio::null()).stderr(Stdio::null());
+    let client = ChildProcess::start(&mut cli);
     let is_down = || server.mode(1).is_none();
     assert!(wait_until(STARTUP_TIMEOUT, is_down), "a failed sync stops the server");
     drop(client);
@@ -109,7 +109,7 @@ fn up_runs_without_locks_and_directory_syncs() {
         zablab dump zoo.cfg --repair-to ../copy || true; cat server.log"#;
     up.arg(zablab()).args(["up", "--temporary", "--servers", "1", "--", "sh", "-c", script]);
     up.env("TMPDIR", tmp.path());
-    let output = finish(up, "", STARTUP_TIMEOUT);
+    let output = finish(&mut up, "", STARTUP_TIMEOUT);
     for part in ["Created /a", "does not support locking", "is in use by process"] {
         assert!(output.contains(part), "{part} not found in\n{output}");
     }

@@ -26,8 +26,7 @@ const PRELUDE: &str = r#"set -e
 
 /// Returns a stopped server whose log holds `count` znodes of `size` bytes.
 fn server_with_log(count: usize, size: usize) -> Standalone {
-    let server = Standalone::new("preAllocSize=64\n");
-    server.expect("start", 0);
+    let server = Standalone::started("preAllocSize=64\n");
     server.cli(&format!("create -s /n- {}\n", "x".repeat(size)).repeat(count));
     server.expect("stop", 0);
     server
@@ -36,7 +35,7 @@ fn server_with_log(count: usize, size: usize) -> Standalone {
 /// Sets `durableZxid` back to `zxid`, as after a crash.
 fn set_mark(server: &Standalone, zxid: u64) {
     let mark = HistoryMark::new(Epoch(0), Zxid(zxid)).encode(None);
-    fs::write(server.folder.path().join("data/version-2/durableZxid"), mark).expect("write failed");
+    fs::write(server.path("data/version-2/durableZxid"), mark).expect("write failed");
 }
 
 /// Runs `script` after [`PRELUDE`], and returns its output.
@@ -55,7 +54,7 @@ fn on_small_disk(server: &Standalone, script: &str) -> Option<String> {
     let mut shell = unshare();
     shell.args(["sh", "-c", &format!("{PRELUDE}{script}")]);
     shell.env("ZABLAB", zablab()).env("SERVER", format!("127.0.0.1:{}", server.port));
-    Some(finish(shell, "", STARTUP_TIMEOUT))
+    Some(finish(&mut shell, "", STARTUP_TIMEOUT))
 }
 
 #[test]
@@ -72,8 +71,7 @@ fn startup_needs_room_only_for_the_records_beyond_the_mark() {
 
 #[test]
 fn without_a_mark_startup_needs_room_only_for_one_batch() {
-    let server = Standalone::new("preAllocSize=64\n");
-    server.expect("start", 0);
+    let server = Standalone::started("preAllocSize=64\n");
     server.cli(&format!("create -s /n- {}\n", "x".repeat(100_000)).repeat(30));
     server.cli(&"set /n-0000000000 x\n".repeat(1000));
     server.expect("stop", 0);

@@ -6,7 +6,10 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
 use serde_json::{Value, json};
-use zablab_harness::{STARTUP_TIMEOUT, TempDir, free_ports, signal, wait_for, zablab};
+use zablab_harness::{
+    Finished, STARTUP_TIMEOUT, TempDir, free_ports, is_running, signal, wait_for, wait_until,
+    zablab,
+};
 use zablab_sim::recorded::{self, MarkerKind, StopReason};
 
 const PRELUDE: &str = r#"cli() { zablab cli --server "$ZABLAB_SERVERS" "$@"; }"#;
@@ -70,18 +73,14 @@ impl Project {
     }
 
     fn check(&self, output: Output, code: i32) -> (String, String) {
-        let text = |bytes| String::from_utf8(bytes).expect("UTF-8 output");
-        let (stdout, stderr) = (text(output.stdout), text(output.stderr));
-        assert_eq!(output.status.code(), Some(code), "{stdout}{stderr}");
+        let Finished { code: actual, stdout, stderr } = output.into();
+        assert_eq!(actual, Some(code), "{stdout}{stderr}");
         let left: Vec<_> = fs::read_dir(self.tmp.path()).expect("it exists").collect();
         assert!(left.is_empty(), "{left:?}");
         for pid in fs::read_to_string(self.path("pids")).unwrap_or_default().split_whitespace() {
             // The environment of a killed process disappears just before the process does.
-            let has_ended = || {
-                let stat = fs::read_to_string(format!("/proc/{pid}/stat")).ok();
-                stat.is_none_or(|stat| stat.contains(") Z ")).then_some(())
-            };
-            assert!(wait_for(STARTUP_TIMEOUT, has_ended).is_some(), "process {pid} is left");
+            let pid = pid.parse().expect("a pid");
+            assert!(wait_until(STARTUP_TIMEOUT, || !is_running(pid)), "process {pid} is left");
         }
         (stdout, stderr)
     }

@@ -2,19 +2,18 @@
 
 use std::fs::File;
 use std::os::unix::fs::symlink;
-use std::process::{Command, Output, Stdio};
+use std::process::{Command, Stdio};
 
 use zablab_harness::requests::create;
-use zablab_harness::{Ensemble, TempDir, zablab};
+use zablab_harness::{Ensemble, Finished, TempDir, capture, cli_command, zablab};
 
-fn run(arguments: &[&str], stdout: Stdio) -> Output {
-    Command::new(zablab()).args(arguments).stdout(stdout).output().expect("the binary starts")
+fn run(arguments: &[&str], stdout: Stdio) -> Finished {
+    capture(Command::new(zablab()).args(arguments).stdout(stdout))
 }
 
 #[track_caller]
-fn assert_fails_with(output: &Output, cause: &str) {
-    assert!(output.status.code().is_some_and(|code| code > 0), "{output:?}");
-    assert!(String::from_utf8_lossy(&output.stderr).contains(cause), "{output:?}");
+fn assert_fails_with(output: &Finished, cause: &str) {
+    assert!(output.code > Some(0) && output.stderr.contains(cause), "{output:?}");
 }
 
 #[test]
@@ -50,8 +49,7 @@ fn a_refused_thread_is_a_failure() {
         command.args(arguments).current_dir(ensemble.dir());
         // No machine has room for such a stack.
         command.env("RUST_MIN_STACK", (1_u64 << 60).to_string());
-        let output = command.output().expect("the binary starts");
-        assert_fails_with(&output, "cannot start the runtime thread");
+        assert_fails_with(&capture(&mut command), "cannot start the runtime thread");
     }
 }
 
@@ -92,10 +90,7 @@ fn deleteall_keeps_long_names_within_a_request() {
 #[test]
 fn a_time_zone_is_found_by_its_name() {
     let ensemble = Ensemble::start(1);
-    let mut command = Command::new(zablab());
-    command
-        .args(["cli", "--server", &ensemble.all_hosts(), "stat", "/"])
-        .env("TZ", "Asia/Shanghai");
-    let output = command.output().expect("the binary starts");
-    assert!(String::from_utf8_lossy(&output.stdout).contains("08:00:00 CST 1970"), "{output:?}");
+    let mut command = cli_command(&ensemble.all_hosts());
+    let output = capture(command.args(["stat", "/"]).env("TZ", "Asia/Shanghai"));
+    assert!(output.stdout.contains("08:00:00 CST 1970"), "{output:?}");
 }

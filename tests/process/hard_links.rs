@@ -1,19 +1,20 @@
 //! A backup made with hard links stays as it was, whatever a server does to its own files.
 
 use std::collections::BTreeMap;
-use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use zablab_harness::{STARTUP_TIMEOUT, Standalone, finish, run_to_failure, zablab};
+use zablab_harness::{
+    STARTUP_TIMEOUT, Standalone, contents, data_files, finish, run_to_failure, zablab,
+};
 
 use crate::peers::three_servers;
 
 /// A linked copy of a data directory, and the content that its files had at first.
 struct Backup {
     dir: PathBuf,
-    content: BTreeMap<OsString, Vec<u8>>,
+    content: BTreeMap<PathBuf, Vec<u8>>,
 }
 
 impl Backup {
@@ -21,7 +22,7 @@ impl Backup {
     fn take(data_dir: &Path) -> Backup {
         let dir = data_dir.with_file_name("backup");
         link_files(data_dir, &dir);
-        Backup { content: read_files(&dir), dir }
+        Backup { content: contents(&dir), dir }
     }
 
     fn restore(&self, data_dir: &Path) {
@@ -31,7 +32,7 @@ impl Backup {
 
     #[track_caller]
     fn assert_unchanged(&self) {
-        for (name, content) in read_files(&self.dir) {
+        for (name, content) in contents(&self.dir) {
             assert!(content == self.content[&name], "{name:?} has changed");
         }
     }
@@ -39,7 +40,7 @@ impl Backup {
     fn assert_passes_check(&self) {
         let mut check = Command::new(zablab());
         check.arg("dump").arg(&self.dir).arg("--check");
-        finish(check, "", STARTUP_TIMEOUT);
+        finish(&mut check, "", STARTUP_TIMEOUT);
     }
 }
 
@@ -51,16 +52,10 @@ fn link_files(from: &Path, to: &Path) {
     }
 }
 
-fn read_files(data_dir: &Path) -> BTreeMap<OsString, Vec<u8>> {
-    let files = fs::read_dir(data_dir.join("version-2")).expect("the directory exists").flatten();
-    files.map(|file| (file.file_name(), fs::read(file.path()).expect("read failed"))).collect()
-}
-
 fn server_with_a_znode() -> (Standalone, PathBuf) {
-    let server = Standalone::new("preAllocSize=64\n");
-    server.expect("start", 0);
+    let server = Standalone::started("preAllocSize=64\n");
     server.cli("create /saved\n");
-    let data = server.folder.path().join("data");
+    let data = server.path("data");
     (server, data)
 }
 
@@ -101,7 +96,7 @@ fn recovery_does_not_truncate_a_backup() {
         change(&data.join("version-2")).expect("the directory is writable");
         let backup = Backup::take(&data);
         server.expect("start", 0);
-        assert!(read_files(&data).keys().any(|name| name.to_string_lossy().contains("tail-")));
+        assert!(data_files(&data, "").iter().any(|path| path.to_string_lossy().contains("tail-")));
         backup.assert_unchanged();
     }
 }
@@ -123,7 +118,7 @@ fn a_backup_of_a_running_follower_survives_the_next_epoch() {
 fn a_linked_lock_file_is_named_as_a_possible_cause() {
     let (_original, data) = server_with_a_znode();
     let copy = Standalone::new("");
-    let lock = copy.folder.path().join("data/zablab.lock");
+    let lock = copy.path("data/zablab.lock");
     fs::hard_link(data.join("zablab.lock"), &lock).expect("a link");
     let message = run_to_failure(&mut copy.command("serve"), STARTUP_TIMEOUT);
     assert!(message.contains(&format!("remove the link {}", lock.display())), "{message}");

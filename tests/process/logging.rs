@@ -23,14 +23,13 @@ fn connect(port: u16, last_zxid: u64) -> (TcpStream, String) {
 }
 
 fn serve(server: &Standalone, level: &str, log: impl Into<Stdio>) -> ChildProcess {
-    ChildProcess::start(server.command("serve").args(["--log", level]).stderr(log)).0
+    ChildProcess::start(server.command("serve").args(["--log", level]).stderr(log))
 }
 
 #[test]
 fn refusals_name_the_client_the_limit_and_the_values() {
-    let server = Standalone::new("maxClientCnxns=1\njute.maxbuffer=4096\n");
-    server.expect("start", 0);
-    let log = server.folder.path().join("data/zablab.log");
+    let server = Standalone::started("maxClientCnxns=1\njute.maxbuffer=4096\n");
+    let log = server.path("data/zablab.log");
     let (_ahead, address) = connect(server.port, 0x5_0000_0007);
     wait_for_line(&log, &["WARN", &address, "zxid 0x500000007", "last zxid is 0x0"]);
     let (mut first, first_address) = connect(server.port, 0);
@@ -77,7 +76,7 @@ fn the_log_explains_an_election_and_a_later_join() {
 #[test]
 fn stalled_logs_do_not_block_requests() {
     let server = Standalone::new("audit.enable=true\n");
-    let fifo = server.folder.path().join("data/zookeeper_audit.log");
+    let fifo = server.path("data/zookeeper_audit.log");
     assert!(Command::new("mkfifo").arg(&fifo).status().is_ok_and(|status| status.success()));
     let _audit = File::options().read(true).write(true).open(&fifo).expect("the FIFO exists");
     let (_log, log_writer) = std::io::pipe().expect("a pipe");
@@ -92,11 +91,11 @@ fn stalled_logs_do_not_block_requests() {
 #[test]
 fn a_wait_for_the_files_lock_names_the_holder() {
     let server = Standalone::new("");
-    let path = server.folder.path().join("data/zablab.files.lock");
+    let path = server.path("data/zablab.files.lock");
     drop(File::create(&path).expect("directory is writable"));
     let held = File::open(&path).expect("the file exists");
     held.lock().expect("the lock is free");
-    let log = server.folder.path().join("log");
+    let log = server.path("log");
     let _process = serve(&server, "info", File::create(&log).expect("directory is writable"));
     let holder = format!("process {} holds it", std::process::id());
     wait_for_line(&log, &["WARN", "zablab.files.lock", &holder]);

@@ -2,59 +2,44 @@
 //! corrupt directory into a copy.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 
-use zablab_harness::{Standalone, TempDir, wait_for, wait_until, zablab};
+use zablab_harness::{Standalone, TempDir, capture, data_files, wait_for, wait_until, zablab};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Runs a `zablab` command and returns its exit code and standard output.
 fn run(command: &str, arguments: &[&Path], options: &[&str]) -> (Option<i32>, String) {
-    let mut zablab = Command::new(zablab());
-    let output = zablab.arg(command).args(arguments).args(options).output();
-    let output = output.expect("the binary starts");
-    (output.status.code(), String::from_utf8_lossy(&output.stdout).into_owned())
-}
-
-fn files(data: &Path, prefix: &str) -> Vec<PathBuf> {
-    let entries = fs::read_dir(data.join("version-2")).expect("data directory exists");
-    let paths = entries.map(|entry| entry.expect("a file").path());
-    let is_one = |path: &PathBuf| {
-        path.file_name().is_some_and(|name| name.to_string_lossy().starts_with(prefix))
-    };
-    let mut files: Vec<PathBuf> = paths.filter(is_one).collect();
-    files.sort();
-    files
+    let output = capture(Command::new(zablab()).arg(command).args(arguments).args(options));
+    (output.code, output.stdout)
 }
 
 /// Covers both the `purge` command on a running server and autopurge at startup.
 #[test]
 fn purge_removes_old_files_and_keeps_recoverable_state() {
-    let server = Standalone::new("snapCount=20\npreAllocSize=64\n");
-    server.expect("start", 0);
-    let data = server.folder.path().join("data");
+    let server = Standalone::started("snapCount=20\npreAllocSize=64\n");
+    let data = server.path("data");
     let creates: String = (0..300).map(|n| format!("create /n{n} {n}\n")).collect();
     server.cli(&creates);
     let many =
-        wait_for(TIMEOUT, || Some(files(&data, "snapshot.")).filter(|files| files.len() > 8));
+        wait_for(TIMEOUT, || Some(data_files(&data, "snapshot.")).filter(|files| files.len() > 8));
     let many = many.expect("snapshots should accumulate").len();
     let (code, printed) = run("purge", &[&server.config()], &["--dry-run"]);
     assert_eq!(code, Some(0), "{printed}");
     assert!(printed.contains("would be removed; keeping 3 snapshots"), "{printed}");
-    assert!(files(&data, "snapshot.").len() >= many, "dry run should not delete files");
+    assert!(data_files(&data, "snapshot.").len() >= many, "dry run should not delete files");
     let (code, printed) = run("purge", &[&data], &["--keep", "4"]);
     assert_eq!(code, Some(0), "{printed}");
-    assert_eq!(files(&data, "snapshot.").len(), 4, "{printed}");
+    assert_eq!(data_files(&data, "snapshot.").len(), 4, "{printed}");
     assert_eq!(run("purge", &[&data], &["--keep", "2"]).0, Some(2));
 
     let more: String = (300..400).map(|n| format!("create /n{n} {n}\n")).collect();
     server.cli(&more);
-    let text = fs::read_to_string(server.config()).expect("file exists");
-    fs::write(server.config(), text + "autopurge.purgeInterval=1\n").expect("file is writable");
+    server.append_config("autopurge.purgeInterval=1\n");
     server.expect("restart", 0);
-    assert!(wait_until(TIMEOUT, || files(&data, "snapshot.").len() == 3), "3 snapshots");
+    assert!(wait_until(TIMEOUT, || data_files(&data, "snapshot.").len() == 3), "3 snapshots");
     // Autopurge removes the logs after the snapshots; this command waits for its lock.
     assert_eq!(run("purge", &[&data], &[]).0, Some(0));
     let (code, printed) = run("dump", &[&data], &["--check"]);
@@ -66,9 +51,8 @@ fn purge_removes_old_files_and_keeps_recoverable_state() {
 fn dump_shows_history_and_repairs_corrupt_directory() {
     // Declared first so that it is dropped after the server that later runs in it.
     let copies = TempDir::new();
-    let server = Standalone::new("preAllocSize=64\n");
-    server.expect("start", 0);
-    let data = server.folder.path().join("data");
+    let server = Standalone::started("preAllocSize=64\n");
+    let data = server.path("data");
     server.cli("create /a one\nset /a two\ndelete /a\ncreate /a three\ncreate /b four\n");
     server.expect("stop", 0);
 
@@ -91,7 +75,7 @@ fn dump_shows_history_and_repairs_corrupt_directory() {
     assert_eq!((code, was.starts_with("/a did not exist")), (Some(1), true), "{was}");
 
     // Flip one bit in the last value.
-    let log = files(&data, "log.").pop().expect("a log exists");
+    let log = data_files(&data, "log.").pop().expect("a log exists");
     let mut bytes = fs::read(&log).expect("file exists");
     let at = bytes.windows(4).rposition(|window| window == b"four").expect("value is logged");
     bytes[at] ^= 1;

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use zablab_core::wire::client::{CreateMode, Request};
 use zablab_harness::requests::{new_znode, set_data};
-use zablab_harness::{Ensemble, TempDir, build, memory_kib, zablab};
+use zablab_harness::{Ensemble, Finished, TempDir, build, capture, memory_kib, zablab};
 
 /// Runs cases in which ZooKeeper keeps its leader and its connections, on Zablab alone.
 fn assert_survives(cases: &[&str]) {
@@ -14,14 +14,12 @@ fn assert_survives(cases: &[&str]) {
     soak.args(["--plan", "overload", "--reference", "none", "--binary"]).arg(zablab());
     soak.args(cases.iter().flat_map(|case| ["--case", case]));
     soak.arg("--folder").arg(folder.path().join("runs"));
-    let output = soak.output().expect("soak starts");
-
-    let printed = String::from_utf8_lossy(&output.stdout);
+    let Finished { code, stdout: printed, .. } = capture(&mut soak);
     if let Some(line) = printed.lines().find(|line| line.contains("cannot inject")) {
         eprintln!("skipped: {line}");
         return;
     }
-    assert!(output.status.success(), "{printed}");
+    assert_eq!(code, Some(0), "{printed}");
     assert!(printed.contains(&format!("cases {}", cases.len())), "{printed}");
 }
 

@@ -3,19 +3,12 @@
 use std::fs;
 use std::os::unix::fs::symlink;
 use std::path::Path;
-use std::process::Command;
 
 use zablab_harness::{
-    Ensemble, STARTUP_TIMEOUT, finish, four_letter, run_to_failure, wait_for, zablab,
+    Ensemble, STARTUP_TIMEOUT, cli, cli_command, finish, four_letter, run_to_failure, wait_for,
 };
 
 const LINES: &str = "reconfigEnabled=true\nstandaloneEnabled=false\nskipACL=yes\n";
-
-fn cli(ensemble: &Ensemble, id: u16, words: &[&str]) -> Command {
-    let mut cli = Command::new(zablab());
-    cli.args(["cli", "--server", &ensemble.hosts([id])]).args(words);
-    cli
-}
 
 fn read(path: impl AsRef<Path>) -> String {
     fs::read_to_string(path).expect("the file exists")
@@ -44,7 +37,7 @@ fn dynamic_file(ensemble: &Ensemble, id: u16) -> String {
 #[test]
 fn a_joiner_does_not_vote_with_its_initial_list_again() {
     let mut ensemble = single_voter();
-    finish(cli(&ensemble, 1, &["create", "/kept"]), "", STARTUP_TIMEOUT);
+    cli(&ensemble.hosts([1]), "create /kept");
     ensemble.join();
     let joiner = ensemble.join();
     ensemble.wait_for_mode(joiner, "follower");
@@ -73,13 +66,13 @@ fn a_joiner_does_not_vote_with_its_initial_list_again() {
     }
     write(&zoo_cfg, &corrected);
     ensemble.serve(joiner);
-    assert!(finish(cli(&ensemble, joiner, &["ls", "/"]), "", STARTUP_TIMEOUT).contains("kept"));
+    assert!(cli(&ensemble.hosts([joiner]), "ls /").contains("kept"));
 }
 
 #[test]
 fn a_server_that_is_restored_with_a_new_id_restarts_before_it_has_a_quorum() {
     let mut ensemble = single_voter();
-    finish(cli(&ensemble, 1, &["create", "/kept"]), "", STARTUP_TIMEOUT);
+    cli(&ensemble.hosts([1]), "create /kept");
     // A restart takes a snapshot, which has the configuration.
     ensemble.crash(1);
     ensemble.serve(1);
@@ -151,15 +144,16 @@ fn reconfig_is_refused_while_the_version_is_ahead_of_the_data() {
         ensemble.serve(1);
     };
     let observer = ensemble.member(2, "observer");
-    let add = ["reconfig", "-add", &observer];
+    let mut add = cli_command(&ensemble.hosts([1]));
+    add.args(["reconfig", "-add", &observer]);
 
     // This is the state after the restore of a backup from an earlier epoch.
     restart_with(&mut ensemble, ".dynamic.900000000");
-    run_to_failure(&mut cli(&ensemble, 1, &add), STARTUP_TIMEOUT);
+    run_to_failure(&mut add, STARTUP_TIMEOUT);
     assert!(ensemble.log(1).contains("refused a reconfig"), "{}", ensemble.log(1));
 
     restart_with(&mut ensemble, ".dynamic");
-    finish(cli(&ensemble, 1, &add), "", STARTUP_TIMEOUT);
+    finish(&mut add, "", STARTUP_TIMEOUT);
     let conf = four_letter(ensemble.port(1), "conf").expect("the server answers");
     assert!(conf.contains(&observer), "{conf}");
 }

@@ -7,22 +7,14 @@ use std::process::Command;
 
 use zablab_core::storage::mark::HistoryMark;
 use zablab_core::types::{Epoch, Zxid};
-use zablab_harness::{STARTUP_TIMEOUT, Standalone, four_letter, signal, wait_until};
+use zablab_harness::{
+    STARTUP_TIMEOUT, Standalone, capture, contents, data_files, four_letter, signal, wait_until,
+};
 
 use crate::peers::three_servers;
 
-/// Returns the files in `data/version-2` whose names start with `prefix`, sorted by name.
-fn files(data: &Path, prefix: &str) -> Vec<PathBuf> {
-    let entries = fs::read_dir(data.join("version-2")).expect("data directory exists");
-    let entries = entries.map(|entry| entry.expect("entry is readable"));
-    let named = entries.filter(|entry| entry.file_name().to_string_lossy().starts_with(prefix));
-    let mut paths: Vec<PathBuf> = named.map(|entry| entry.path()).collect();
-    paths.sort();
-    paths
-}
-
 fn edit_newest_log(data: &Path, edit: impl FnOnce(&mut Vec<u8>)) {
-    let log = files(data, "log.").pop().expect("a log exists");
+    let log = data_files(data, "log.").pop().expect("a log exists");
     let mut bytes = fs::read(&log).expect("log is readable");
     edit(&mut bytes);
     fs::write(log, bytes).expect("log is writable");
@@ -36,10 +28,9 @@ fn durable_zxid(data: &Path) -> Option<u64> {
 
 /// Starts a standalone server and creates ten znodes, in twelve transactions.
 fn standalone_with_writes() -> (Standalone, PathBuf) {
-    let server = Standalone::new("preAllocSize=64\n");
-    server.expect("start", 0);
+    let server = Standalone::started("preAllocSize=64\n");
     server.cli(&format!("create -s /n- {}\n", "x".repeat(2000)).repeat(10));
-    let data = server.folder.path().join("data");
+    let data = server.path("data");
     (server, data)
 }
 
@@ -67,10 +58,9 @@ fn damage_to_an_old_record_prevents_startup_after_a_stop_or_a_kill() {
             false => _ = server.expect("stop", 0),
         }
         edit_newest_log(&data, |log| log[1024..1536].fill(0));
-        let contents = || files(&data, "").iter().map(fs::read).flat_map(Result::ok).collect();
-        let before: Vec<Vec<u8>> = contents();
+        let before = contents(&data.join("version-2"));
         server.expect("start", 1);
-        assert!(contents() == before, "a refused start changes no file");
+        assert!(contents(&data.join("version-2")) == before, "a refused start changes no file");
     }
 }
 
@@ -83,7 +73,7 @@ fn a_wrong_checksum_prevents_startup_with_an_outdated_mark() {
     fs::write(data.join("version-2/durableZxid"), outdated).expect("the mark is writable");
     edit_newest_log(&data, |log| log[1024..1536].fill(0));
     server.expect("start", 1);
-    assert_eq!(files(&data, "replaced."), [] as [PathBuf; 0]);
+    assert_eq!(data_files(&data, "replaced."), [] as [PathBuf; 0]);
 }
 
 #[test]
@@ -108,7 +98,7 @@ fn a_backup_whose_log_is_older_than_its_mark_starts_however_it_is_restored() {
         shell(restore);
         server.expect("start", 0);
         assert_eq!(server.cli("ls /\n").matches("n-0").count(), 4, "{restore}");
-        assert_eq!(files(&data, "replaced.").len(), 1, "the partial record is kept");
+        assert_eq!(data_files(&data, "replaced.").len(), 1, "the partial record is kept");
     }
 }
 
@@ -117,8 +107,7 @@ fn a_restored_log_that_ends_before_the_mark_is_refused_with_a_remedy() {
     let (server, data) = standalone_with_writes();
     server.expect("stop", 0);
     edit_newest_log(&data, |log| log[10_000..].fill(0));
-    let serve = server.command("serve").output();
-    let message = String::from_utf8(serve.expect("the binary starts").stderr).expect("text");
+    let message = capture(&mut server.command("serve")).stderr;
     assert!(message.contains("remove durableZxid"), "{message}");
     fs::remove_file(data.join("version-2/durableZxid")).expect("the mark exists");
     server.expect("start", 0);
@@ -132,7 +121,7 @@ fn transactions_before_a_restart_count_toward_snap_count() {
         server.cli(&"create -s /n-\n".repeat(5));
         server.expect("stop", 0);
     }
-    let snapshots = files(&server.folder.path().join("data"), "snapshot.");
+    let snapshots = data_files(&server.path("data"), "snapshot.");
     assert!(snapshots.len() > 1, "{snapshots:?}");
 }
 

@@ -1,11 +1,11 @@
 //! Checks that data directories written by released versions (`tests/released`) still load.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 use std::time::Duration;
 
-use zablab_harness::{Ensemble, Standalone, finish, root, zablab};
+use zablab_harness::{Ensemble, Standalone, copy_directory, finish, root, zablab};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -22,27 +22,15 @@ fn the_check_and_the_log_name_the_data_that_is_no_longer_used() {
         ("3e6f5fc/server-1", &["currentEpoch has member lists"]),
     ] {
         let server = Standalone::new("");
-        let data = server.folder.path().join("data");
-        copy_sample(&folder(sample), &data);
-        let mut check = Command::new(zablab());
-        check.arg("dump").arg(server.config()).arg("--check");
-        let check = finish(check, "", TIMEOUT);
+        let data = server.path("data");
+        copy_directory(&folder(sample), &data.join("version-2")).expect("directory is writable");
+        let check = finish(server.command("dump").arg("--check"), "", TIMEOUT);
         server.expect("start", 0);
         let log = fs::read_to_string(data.join("zablab.log")).expect("the log exists");
         for output in [check, log] {
             assert!(expected.iter().all(|part| output.contains(part)), "{sample}: {output}");
             assert!(!output.contains("does not need"), "{sample}: {output}");
         }
-    }
-}
-
-/// Copies the files in `sample` to `version-2` in `data_dir`.
-fn copy_sample(sample: &Path, data_dir: &Path) {
-    let data = data_dir.join("version-2");
-    fs::create_dir(&data).expect("directory is writable");
-    for file in fs::read_dir(sample).expect("file exists") {
-        let file = file.expect("entry is readable");
-        fs::copy(file.path(), data.join(file.file_name())).expect("directory is writable");
     }
 }
 
@@ -57,13 +45,14 @@ fn assert_data_opens(commit: &str) {
     let mut ensemble = Ensemble::stopped(3, lines);
     for id in ensemble.ids() {
         ensemble.configure(id, "");
-        copy_sample(&released.join(format!("server-{id}")), &ensemble.data_dir(id));
+        let data = ensemble.data_dir(id).join("version-2");
+        copy_directory(&released.join(format!("server-{id}")), &data).expect("the sample exists");
     }
     ensemble.ids().for_each(|id| ensemble.spawn(id));
     let read = |file: &str| fs::read_to_string(released.join(file)).expect("file exists");
     let mut cli = Command::new(zablab());
     cli.args(["cli", "--json", "--wait-for-connection", "--server", &ensemble.all_hosts()]);
-    let output = finish(cli, &read("commands.txt"), TIMEOUT);
+    let output = finish(&mut cli, &read("commands.txt"), TIMEOUT);
     let answers: Vec<&str> = output.lines().filter(|line| !line.contains("\"event\"")).collect();
     assert_eq!(answers, read("answers.jsonl").lines().collect::<Vec<_>>());
 }

@@ -1,13 +1,14 @@
 //! Tests of `zablab cli`: every command against an ensemble, and interactive use at a terminal.
 
-use std::io::{BufReader, Read, Write};
-use std::process::{Child, ChildStdin, Command, Stdio};
+use std::io::{Read, Write};
+use std::process::{Command, Stdio};
 use std::sync::mpsc::Receiver;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use zablab_harness::{
-    Ensemble, TempDir, four_letter, free_ports, spawn_line_reader, wait_for, zablab,
+    ChildProcess, Ensemble, TempDir, capture, cli, cli_command, four_letter, free_ports, wait_for,
+    zablab,
 };
 
 /// The timeout for one command, long enough to cover an election.
@@ -15,22 +16,18 @@ const COMMAND_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A `zablab cli` process with JSON output.
 struct Client {
-    child: Child,
-    stdin: ChildStdin,
+    child: ChildProcess,
     lines: Receiver<String>,
     events: Vec<String>,
 }
 
 impl Client {
     fn start(hosts: &str) -> Client {
-        let mut command = Command::new(zablab());
-        command.args(["cli", "--json", "--wait-for-connection", "--server", hosts]);
+        let mut command = cli_command(hosts);
+        command.args(["--json", "--wait-for-connection"]);
         command.stdin(Stdio::piped()).stdout(Stdio::piped());
-        let mut child = command.spawn().expect("the binary starts");
-        let stdin = child.stdin.take().expect("stdin is piped");
-        let stdout = child.stdout.take().expect("stdout is piped");
-        let lines = spawn_line_reader(BufReader::new(stdout));
-        Client { child, stdin, lines, events: Vec::new() }
+        let mut child = ChildProcess::start(&mut command);
+        Client { lines: child.lines(), child, events: Vec::new() }
     }
 
     fn next(&mut self) -> String {
@@ -40,7 +37,7 @@ impl Client {
 
     /// Runs `command` and returns its result. Watch events that arrive first are saved.
     fn run_command(&mut self, command: &str) -> String {
-        writeln!(self.stdin, "{command}").expect("stdin is open");
+        self.child.send(format!("{command}\n"));
         loop {
             let line = self.next();
             if line.starts_with("{\"event\":") {
@@ -71,9 +68,7 @@ impl Client {
     }
 
     fn end(mut self) -> i32 {
-        drop(self.stdin);
-        let ended =
-            wait_for(COMMAND_TIMEOUT, || self.child.try_wait().expect("child process handle"));
+        let ended = self.child.wait(COMMAND_TIMEOUT);
         ended.and_then(|status| status.code()).expect("client should exit at end of input")
     }
 }
@@ -129,7 +124,7 @@ fn every_command_works_and_session_survives_failover() {
     client.expect("get -s /a", &["\"data\":\"two\"", "\"encoding\":\"utf-8\"", "\"version\":2"]);
     client.expect("get /a/c", &["\"data\":null"]);
     // GBK is harmless in a comment, but must not be stored as damaged data.
-    client.stdin.write_all(b"set /a \xb5\xc4\nsync / # \xb5\xc4\n").expect("stdin is open");
+    client.child.send(b"set /a \xb5\xc4\nsync / # \xb5\xc4\n");
     assert!(client.next().contains("not UTF-8"));
     assert!(client.next().contains("Sync is OK"));
     client.expect("stat /a", &["\"dataLength\":3"]);
@@ -203,10 +198,8 @@ fn every_command_works_and_session_survives_failover() {
 fn single_command_sets_exit_code() {
     let ensemble = Ensemble::start(1);
     let code = |hosts: &str, words: &[&str]| {
-        let client = Command::new(zablab()).args(["cli", "--server", hosts]).args(words).output();
-        let output = client.expect("the binary starts");
-        let printed = String::from_utf8_lossy(&output.stdout).into_owned();
-        (output.status.code().expect("exit code"), printed)
+        let output = capture(cli_command(hosts).args(words));
+        (output.code.expect("exit code"), output.stdout)
     };
     let hosts = ensemble.all_hosts();
     assert_eq!(code(&hosts, &["create", "-e", "/a", "two words"]), (0, String::new()));
@@ -219,7 +212,7 @@ fn single_command_sets_exit_code() {
 
     let mut client = Client::start(&hosts);
     client.expect("get /a", &["NONODE"]);
-    writeln!(client.stdin, "quit").expect("stdin is open");
+    client.child.send("quit\n");
     assert_eq!(client.end(), 1, "quit keeps the code of the failed command");
 }
 
@@ -272,9 +265,7 @@ fn a_terminal_gets_a_prompt() {
     type_in("\r");
     see("hello");
     see(&prompt(2));
-    let mut outside = Command::new(zablab());
-    outside.args(["cli", "--server", &hosts, "set", "/greeting", "x"]);
-    assert!(outside.status().is_ok_and(|status| status.success()));
+    cli(&hosts, "set /greeting x");
     see("type:NodeDataChanged path:/greeting");
     type_in("not this");
     see("not this");

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use zablab_harness::{TempDir, build, zablab};
+use zablab_harness::{Finished, TempDir, build, capture, zablab};
 
 /// ZooKeeper shows no symptom in this sequence.
 #[test]
@@ -12,13 +12,11 @@ fn an_ensemble_survives_packet_loss_and_a_stepped_clock() {
     soak.args(["--plan", "surroundings", "--reference", "none", "--sequences", "1"]);
     soak.args(["--seed", "8", "--binary"]).arg(zablab());
     soak.arg("--folder").arg(folder.path().join("runs"));
-    let output = soak.output().expect("soak starts");
-
-    let printed = String::from_utf8_lossy(&output.stdout);
+    let Finished { code, stdout: printed, .. } = capture(&mut soak);
     if let Some(line) = printed.lines().find(|line| line.contains("cannot create a sandbox")) {
         eprintln!("skipped: {line}");
         return;
     }
-    assert!(output.status.success(), "{printed}");
+    assert_eq!(code, Some(0), "{printed}");
     assert!(printed.contains("clock stepped backwards 1"), "{printed}");
 }

@@ -4,11 +4,11 @@ use std::fs;
 use std::net::TcpListener;
 use std::os::unix::fs::PermissionsExt;
 use std::os::unix::process::CommandExt;
-use std::process::{Command, Output, Stdio};
+use std::process::{Command, Stdio};
 
 use zablab_harness::{
-    STARTUP_TIMEOUT, TempDir, Up, free_ports, is_running, run_to_failure, signal, wait_until,
-    zablab,
+    Finished, STARTUP_TIMEOUT, TempDir, Up, capture, free_ports, is_running, run_to_failure,
+    signal, wait_until, zablab,
 };
 use zablab_sim::recorded::{self, StopReason};
 use zablab_sim::simulation::fault::Fault;
@@ -27,9 +27,8 @@ fn up(tmp: &TempDir, arguments: &[&str]) -> Command {
 }
 
 fn run(tmp: &TempDir, arguments: &[&str]) -> (Option<i32>, String, String) {
-    let Output { status, stdout, stderr } = up(tmp, arguments).output().expect("the binary starts");
-    let text = |bytes| String::from_utf8(bytes).expect("UTF-8 output");
-    (status.code(), text(stdout), text(stderr))
+    let Finished { code, stdout, stderr } = capture(&mut up(tmp, arguments));
+    (code, stdout, stderr)
 }
 
 /// Starts `up` in its own process group. Returns it and its server's pid once `script` is running.
@@ -119,13 +118,13 @@ fn printed_variable_leads_another_terminal_to_the_ensemble() {
     let run_fault = |setup: &str| {
         let mut shell = Command::new("/bin/sh");
         shell.args(["-c", &format!(r#"{setup}; "$0" fault wait"#)]).arg(zablab());
-        shell.current_dir(tmp.path()).output().expect("sh runs")
+        capture(shell.current_dir(tmp.path()))
     };
     let without = run_fault("unset ZABLAB_CONTROL");
     let with = run_fault(&export.unwrap_or_default());
 
-    assert!(String::from_utf8_lossy(&without.stderr).contains("--temporary"), "{without:?}");
-    assert!(with.status.success(), "{with:?}");
+    assert!(without.stderr.contains("--temporary"), "{without:?}");
+    assert_eq!(with.code, Some(0), "{with:?}");
 }
 
 #[test]

@@ -1,10 +1,11 @@
 //! TLS: `zablab cli`, invalid stores and certificate renewal.
 
 use std::fs;
-use std::process::Command;
 use std::time::Duration;
 
-use zablab_harness::{Ensemble, Standalone, free_ports, root, run_to_failure, wait_until, zablab};
+use zablab_harness::{
+    Ensemble, Standalone, capture, cli_command, free_ports, root, run_to_failure, wait_until,
+};
 
 use super::certificates::Certificates;
 
@@ -28,11 +29,9 @@ fn cli_connects_over_tls() {
     let file = |name: &str| certificates.path().join(name).display().to_string();
     let ask = |ca: &Certificates, options: &[String], words: &[&str]| {
         let ca = ca.path().join("root.crt").display().to_string();
-        let mut client = Command::new(zablab());
-        client.args(["cli", "--server", &format!("localhost:{secure}"), "--tls", "--ca", &ca]);
-        let output = client.args(options).args(words).output().expect("the binary starts");
-        let said = [output.stdout, output.stderr].concat();
-        (output.status.code(), String::from_utf8_lossy(&said).into_owned())
+        let mut client = cli_command(&format!("localhost:{secure}"));
+        let output = capture(client.args(["--tls", "--ca", &ca]).args(options).args(words));
+        (output.code, output.stdout + &output.stderr)
     };
     let bob = ["--cert".into(), file("bob.crt"), "--key".into(), file("bob.key")];
     let boss = ["--cert".into(), file("boss.pem")];
@@ -53,8 +52,8 @@ fn cli_connects_over_tls() {
     let (code, said) = ask(&certificates, &["--cert".into(), file("bob.crt")], &["ls", "/"]);
     assert_eq!(code, Some(2), "{said}");
     assert!(said.contains("bob.crt: no private key found"), "{said}");
-    let mut plain = Command::new(zablab());
-    plain.args(["cli", "--server", &ensemble.all_hosts(), "--cert", &file("bob.pem"), "ls", "/"]);
+    let mut plain = cli_command(&ensemble.all_hosts());
+    plain.args(["--cert", &file("bob.pem"), "ls", "/"]);
     assert!(run_to_failure(&mut plain, TIMEOUT).contains("--tls"), "a certificate needs TLS");
 }
 
@@ -81,10 +80,9 @@ fn renewed_certificates_are_used_without_a_restart() {
     let lines = old.server_lines() + "client.portUnification=true\nclient.certReload=true\n";
     let ensemble = Ensemble::configured(1, &lines);
     let is_served = |certificates: &Certificates| {
-        let mut client = Command::new(zablab());
-        client.current_dir(certificates.path()).args(["cli", "--server", &ensemble.all_hosts()]);
+        let mut client = cli_command(&ensemble.all_hosts());
         client.args(["--tls", "--ca", "root.crt", "--cert", "bob.pem", "ls", "/"]);
-        client.output().expect("the binary starts").status.success()
+        capture(client.current_dir(certificates.path())).code == Some(0)
     };
     assert!(is_served(&old));
     for name in ["server.pem", "root.crt"] {

@@ -1,8 +1,8 @@
 //! Child processes and signals.
 
 use std::fs;
-use std::io::{self, BufRead};
-use std::process::{Child, ChildStdin, ChildStdout, Command, ExitStatus};
+use std::io::{self, BufRead, BufReader, Read, Write};
+use std::process::{Child, Command, ExitStatus};
 use std::sync::mpsc::{self, Receiver};
 use std::time::Duration;
 
@@ -12,19 +12,16 @@ use crate::wait::{STARTUP_TIMEOUT, wait_for, wait_until};
 pub struct ChildProcess(pub(crate) Child);
 
 impl ChildProcess {
-    /// Spawns `command` and returns the process with its stdin and stdout, if they are piped.
+    /// Spawns `command`, whose pipes stay open until the process is dropped.
     ///
     /// # Panics
     /// Panics if the command cannot be spawned.
-    pub fn start(command: &mut Command) -> (ChildProcess, Option<ChildStdin>, Option<ChildStdout>) {
-        let mut process = ChildProcess::spawn(command).unwrap_or_else(|error| panic!("{error}"));
-        let stdin = process.0.stdin.take();
-        let stdout = process.0.stdout.take();
-        (process, stdin, stdout)
+    pub fn start(command: &mut Command) -> ChildProcess {
+        ChildProcess::spawn(command).unwrap_or_else(|error| panic!("{error}"))
     }
 
-    /// Spawns `command`, whose pipes stay open until the process is dropped.
-    pub(crate) fn spawn(command: &mut Command) -> io::Result<ChildProcess> {
+    /// Like [`ChildProcess::start`], with an error instead of a panic.
+    pub fn spawn(command: &mut Command) -> io::Result<ChildProcess> {
         match command.spawn() {
             Ok(child) => Ok(ChildProcess(child)),
             Err(error) => Err(io::Error::other(format!("cannot run {command:?}: {error}"))),
@@ -36,17 +33,35 @@ impl ChildProcess {
         self.0.id()
     }
 
+    /// Writes to the standard input, which must be piped.
+    pub fn send(&mut self, input: impl AsRef<[u8]>) {
+        let stdin = self.0.stdin.as_mut().expect("stdin is piped");
+        stdin.write_all(input.as_ref()).expect("stdin is open");
+    }
+
+    /// Takes the standard output, which must be piped, as for [`spawn_line_reader`].
+    pub fn lines(&mut self) -> Receiver<String> {
+        spawn_line_reader(self.0.stdout.take().expect("stdout is piped"))
+    }
+
     /// Returns the exit status, or `None` if the process is running.
     pub fn status(&mut self) -> Option<ExitStatus> {
         self.0.try_wait().expect("child process handle")
     }
 
-    /// Waits for the process to exit.
+    /// Closes the standard input. Returns the exit status, or `None` if the process outlasts
+    /// `limit`.
+    pub fn wait(&mut self, limit: Duration) -> Option<ExitStatus> {
+        self.0.stdin = None;
+        wait_for(limit, || self.status())
+    }
+
+    /// Closes the standard input, and waits for the process to exit.
     ///
     /// # Panics
     /// Panics if the process fails or does not exit within `limit`.
     pub fn finish(mut self, limit: Duration) {
-        let ended = wait_for(limit, || self.status());
+        let ended = self.wait(limit);
         assert!(ended.is_some_and(|status| status.success()), "{ended:?}");
     }
 
@@ -110,10 +125,10 @@ fn state_of(pid: u32) -> Option<char> {
 }
 
 /// Returns a channel that yields the lines of `reader` and closes at end of file.
-pub fn spawn_line_reader(reader: impl BufRead + Send + 'static) -> Receiver<String> {
+pub fn spawn_line_reader(reader: impl Read + Send + 'static) -> Receiver<String> {
     let (sender, lines) = mpsc::channel();
     std::thread::spawn(move || {
-        for line in reader.lines().map_while(Result::ok) {
+        for line in BufReader::new(reader).lines().map_while(Result::ok) {
             // Keep reading after the receiver is dropped, so that the child does not get a broken
             // pipe.
             let _ = sender.send(line);

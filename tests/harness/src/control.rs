@@ -8,7 +8,7 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use crate::commands::zablab;
+use crate::commands::{capture, zablab};
 use crate::wait::{STARTUP_TIMEOUT, wait_for};
 
 /// A client for the control routes of one ensemble.
@@ -97,18 +97,18 @@ impl Control {
         outcome["action"].as_str().expect("an action").into()
     }
 
-    /// Runs `zablab fault`, and returns its exit code and all of its output.
-    pub(crate) fn fault(&self, arguments: &str) -> (i32, String) {
-        let mut command = Command::new(zablab());
-        command.arg("fault").arg("--data").arg(&self.data).args(arguments.split(' '));
-        let output = command.output().expect("the binary starts");
-        let printed = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into();
-        (output.status.code().expect("an exit code"), printed)
+    /// Restarts all servers, and the recording.
+    #[track_caller]
+    pub fn restart(&self) {
+        let (code, response) = self.request("POST /live/restart", "");
+        assert_eq!(code, 200, "{response}");
     }
 
     /// Asserts that `zablab fault` exits with `code` and prints `text`.
+    #[track_caller]
     pub fn expect_fault(&self, arguments: &str, code: i32, text: &str) {
-        let (actual, printed) = self.fault(arguments);
-        assert!(actual == code && printed.contains(text), "{arguments}: {actual}: {printed}");
+        let mut command = Command::new(zablab());
+        command.arg("fault").arg("--data").arg(&self.data).args(arguments.split(' '));
+        capture(&mut command).expect(code, text);
     }
 }

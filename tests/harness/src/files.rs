@@ -1,5 +1,6 @@
-//! Temporary directories and copies.
+//! Temporary directories, and the files in a directory.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
@@ -59,4 +60,28 @@ pub fn copy_directory(from: &Path, to: &Path) -> io::Result<()> {
         }
     }
     Ok(())
+}
+
+/// Returns the files in `version-2` of a data directory whose names start with `prefix`, sorted.
+pub fn data_files(data_dir: &Path, prefix: &str) -> Vec<PathBuf> {
+    let entries = fs::read_dir(data_dir.join("version-2")).expect("data directory exists");
+    let entries = entries.map(|entry| entry.expect("entry is readable"));
+    let named = entries.filter(|entry| entry.file_name().to_string_lossy().starts_with(prefix));
+    let mut paths: Vec<PathBuf> = named.map(|entry| entry.path()).collect();
+    paths.sort();
+    paths
+}
+
+/// Returns everything below `dir`, with the content of each file.
+pub fn contents(dir: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
+    let mut files = BTreeMap::new();
+    for entry in fs::read_dir(dir).expect("a directory") {
+        let path = entry.expect("entry is readable").path();
+        if path.is_dir() {
+            files.extend(contents(&path));
+        }
+        let content = if path.is_file() { fs::read(&path) } else { Ok(Vec::new()) };
+        files.insert(path, content.expect("file is readable"));
+    }
+    files
 }

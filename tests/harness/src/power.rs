@@ -88,27 +88,27 @@ mod tests {
 
     #[test]
     fn power_failure_loses_only_unsynced_tail() {
-        let folder = std::env::temp_dir().join(format!("zablab-power-{}", std::process::id()));
+        let temp = crate::files::TempDir::new();
+        let folder = temp.path();
         let data = folder.join("data/version-2");
         fs::create_dir_all(&data).expect("directory is created");
         let record = |len: u8| [&[7; 8], &[0, 0, 0, len][..], &vec![1; len.into()], b"B"].concat();
         let mut log = [vec![0; txnlog::HEADER_LEN], record(5), record(9)].concat();
         fs::write(data.join("log.1"), &log).expect("log is written");
         fs::write(data.join(DURABLE_ZXID), "2").expect("zxid is written");
-        let synced = log_end(&folder).expect("log is readable").expect("log exists");
+        let synced = log_end(folder).expect("log is readable").expect("log exists");
         assert_eq!(synced.end, log.len() as u64);
         log.extend([record(200), vec![0; 1000]].concat());
         for seed in 0..20 {
             fs::write(data.join("log.1"), &log).expect("log is written");
             fs::write(data.join(DURABLE_ZXID), "3").expect("zxid is written");
             let tear = [Tear::Truncation, Tear::ZeroedTail, Tear::Hole][seed as usize % 3];
-            let torn = tear_log(&folder, &synced, tear, &mut Prng::new(seed));
+            let torn = tear_log(folder, &synced, tear, &mut Prng::new(seed));
             assert!(torn.expect("log is writable"));
             let left = fs::read(data.join("log.1")).expect("log exists");
             assert_eq!(left[..synced.end as usize], log[..synced.end as usize]);
             assert_ne!(left, log);
-            assert_eq!(log_end(&folder).expect("log is readable"), Some(synced.clone()));
+            assert_eq!(log_end(folder).expect("log is readable"), Some(synced.clone()));
         }
-        fs::remove_dir_all(folder).expect("directory is removed");
     }
 }

@@ -2,9 +2,9 @@
 
 use std::fs;
 use std::path::PathBuf;
-use std::process::{Command, Output};
+use std::process::Command;
 
-use crate::commands::{run_cli, zablab};
+use crate::commands::{capture, run_cli, zablab};
 use crate::files::TempDir;
 use crate::ports::free_ports;
 use crate::servers::base_config;
@@ -23,6 +23,13 @@ impl Standalone {
         Standalone::on(free_ports(1), more)
     }
 
+    /// Like [`Standalone::new`], and starts the server.
+    pub fn started(more: &str) -> Standalone {
+        let server = Standalone::new(more);
+        server.expect("start", 0);
+        server
+    }
+
     /// Like [`Standalone::new`], on the given client port.
     pub fn on(port: u16, more: &str) -> Standalone {
         let folder = TempDir::new();
@@ -34,9 +41,20 @@ impl Standalone {
         standalone
     }
 
+    /// Returns a path below [`Standalone::folder`].
+    pub fn path(&self, name: &str) -> PathBuf {
+        self.folder.path().join(name)
+    }
+
     /// Returns the path of the server's `zoo.cfg`.
     pub fn config(&self) -> PathBuf {
-        self.folder.path().join("zoo.cfg")
+        self.path("zoo.cfg")
+    }
+
+    /// Appends `lines` to the server's `zoo.cfg`. A later line overrides an earlier one.
+    pub fn append_config(&self, lines: &str) {
+        let text = fs::read_to_string(self.config()).expect("file exists");
+        fs::write(self.config(), text + lines).expect("file is writable");
     }
 
     /// Returns the command that runs `zablab NAME` on the server's `zoo.cfg`.
@@ -46,10 +64,6 @@ impl Standalone {
         command
     }
 
-    fn run(&self, name: &str) -> Output {
-        self.command(name).output().expect("the binary starts")
-    }
-
     /// Pipes `commands` into `zablab cli` and returns its output.
     pub fn cli(&self, commands: &str) -> String {
         run_cli(self.port, commands)
@@ -57,16 +71,14 @@ impl Standalone {
 
     /// Runs a service command, asserts its exit code, and returns its standard output.
     pub fn expect(&self, command: &str, code: i32) -> String {
-        let output = self.run(command);
-        let printed = String::from_utf8_lossy(&output.stdout).into_owned();
-        let errors = String::from_utf8_lossy(&output.stderr);
-        assert_eq!(output.status.code(), Some(code), "{command}: {printed}{errors}");
-        printed
+        let output = capture(&mut self.command(command));
+        assert_eq!(output.code, Some(code), "{command}: {}{}", output.stdout, output.stderr);
+        output.stdout
     }
 }
 
 impl Drop for Standalone {
     fn drop(&mut self) {
-        self.run("stop");
+        capture(&mut self.command("stop"));
     }
 }

@@ -1,11 +1,11 @@
 //! A running `zablab up`.
 
-use std::io::{self, BufReader};
+use std::io;
 use std::path::Path;
 use std::process::{Command, ExitStatus, Stdio};
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
 
-use crate::child::{ChildProcess, spawn_line_reader};
+use crate::child::ChildProcess;
 use crate::wait::{STARTUP_TIMEOUT, wait_for};
 
 /// The process of `zablab up` and its output. Dropping it stops the ensemble.
@@ -28,8 +28,7 @@ impl Up {
     /// Fails if the process cannot be spawned.
     pub fn spawn(command: &mut Command) -> io::Result<Up> {
         let mut process = ChildProcess::spawn(command.stdout(Stdio::piped()))?;
-        let stdout = process.0.stdout.take().expect("stdout is piped");
-        Ok(Up { process, lines: spawn_line_reader(BufReader::new(stdout)) })
+        Ok(Up { lines: process.lines(), process })
     }
 
     /// Returns the process id.

@@ -1,8 +1,7 @@
 //! Compares the AdminServers of ZooKeeper and Zablab, running as two followers in one ensemble.
 
 use std::collections::BTreeSet;
-use std::io::Write;
-use std::process::{ChildStdin, Command, Stdio};
+use std::process::{Command, Stdio};
 
 use serde_json::Value;
 use zablab_harness::{
@@ -56,16 +55,15 @@ fn enable_admin_server(ensemble: &mut Ensemble, id: u16) -> u16 {
 
 /// Starts a long-running client with an ephemeral znode and a watch, and writes enough to record a
 /// digest.
-fn client(ensemble: &Ensemble, id: u16, admin: u16) -> (ChildProcess, ChildStdin) {
+fn client(ensemble: &Ensemble, id: u16, admin: u16) -> ChildProcess {
     let mut cli = Command::new(zablab());
     cli.args(["cli", "-server", &ensemble.hosts([id])]).stdin(Stdio::piped());
-    let (client, input, _) = ChildProcess::start(cli.stdout(Stdio::null()).stderr(Stdio::null()));
-    let mut input = input.expect("stream is piped");
+    let mut client = ChildProcess::start(cli.stdout(Stdio::null()).stderr(Stdio::null()));
     let writes = format!("set /{id} x\n").repeat(70);
-    writeln!(input, "create -e /{id}\n{writes}get /zookeeper watch").expect("stdin is open");
+    client.send(format!("create -e /{id}\n{writes}get /zookeeper watch\n"));
     let watches = || command(admin, "wchs")["num_paths"] == 1;
     assert!(wait_until(STARTUP_TIMEOUT, watches), "the watch is set");
-    (client, input)
+    client
 }
 
 #[test]

@@ -11,11 +11,10 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 
 #[test]
 fn audit_log_records_users_and_operations() {
-    let server = Standalone::new("audit.enable=true\n");
-    server.expect("start", 0);
+    let server = Standalone::started("audit.enable=true\n");
     kazoo("audit.py", &[&format!("127.0.0.1:{}", server.port)], TIMEOUT);
     server.expect("stop", 0);
-    let log = fs::read_to_string(server.folder.path().join("data/zookeeper_audit.log"));
+    let log = fs::read_to_string(server.path("data/zookeeper_audit.log"));
     let log = log.expect("audit log exists");
     let expected = [
         "serverStart result=success",

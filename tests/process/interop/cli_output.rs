@@ -96,7 +96,7 @@ fn output_matches_zk_cli() {
     let theirs = zk_cli(&ensemble.all_hosts(), COMMON);
     let mut client = Command::new(zablab());
     client.args(["cli", "--wait-for-connection", "--server", &ensemble.all_hosts()]);
-    let ours = finish(client, &(COMMON.join("\n") + "\nquit\n"), COMMAND_TIMEOUT);
+    let ours = finish(&mut client, &(COMMON.join("\n") + "\nquit\n"), COMMAND_TIMEOUT);
     let (theirs, ours) = (CliOutput::read(&theirs), CliOutput::read(&ours));
     assert_eq!(theirs.results.join("\n"), ours.results.join("\n"));
     assert_eq!(theirs.events, ours.events);

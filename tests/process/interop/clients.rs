@@ -15,7 +15,7 @@ const CLI_TIMEOUT: Duration = Duration::from_secs(60);
 pub fn kazoo(script: &str, arguments: &[&str], limit: Duration) -> String {
     let mut command = commands::python(script);
     command.args(arguments);
-    finish(command, "", limit)
+    finish(&mut command, "", limit)
 }
 
 /// Pipes `commands` into `zkCli.sh` and returns its output.
@@ -44,5 +44,5 @@ fn run_with_commands(mut command: Command, hosts: &str, commands: &[&str]) -> St
     command.args(["-waitforconnection", "-server", hosts]);
     let mut input = commands.join("\n");
     input.push_str("\nquit\n");
-    finish(command, &input, CLI_TIMEOUT)
+    finish(&mut command, &input, CLI_TIMEOUT)
 }

@@ -1,11 +1,10 @@
 //! Crash tests: no acknowledged write is lost, and a restarted server catches up.
 
-use std::io::BufReader;
 use std::process::Stdio;
 use std::sync::mpsc::Receiver;
 use std::time::Duration;
 
-use zablab_harness::{ChildProcess, Ensemble, Fault, spawn_line_reader};
+use zablab_harness::{ChildProcess, Ensemble, Fault};
 
 use super::clients::kazoo;
 use super::commands;
@@ -28,9 +27,8 @@ impl Writer {
     pub fn start(hosts: &str, count: usize) -> Writer {
         let mut command = commands::python("write_numbers.py");
         command.args([hosts, &count.to_string()]);
-        let (client, _, stdout) = ChildProcess::start(command.stdout(Stdio::piped()));
-        let stdout = stdout.expect("stdout is piped");
-        Writer { client, lines: spawn_line_reader(BufReader::new(stdout)), count, acknowledged: 0 }
+        let mut client = ChildProcess::start(command.stdout(Stdio::piped()));
+        Writer { lines: client.lines(), client, count, acknowledged: 0 }
     }
 
     /// Waits until `count` writes have been acknowledged.

@@ -85,7 +85,7 @@ fn check_exercise(name: &str, bugs: &[(&str, &str)]) {
     }
     let mut up = zablab_in(&dir);
     up.args(["up", "--temporary", "--", "pytest"]);
-    finish(up, "", TIMEOUT);
+    finish(&mut up, "", TIMEOUT);
     expect_bugs(&dir, &["pytest", &test], bugs, explores_all());
 
     // The later definitions replace the earlier ones.
@@ -161,7 +161,7 @@ fn junit_example_fails_without_protection() {
         let mut javac = Command::new("javac");
         javac.args(JVM_FLAGS.map(|flag| format!("-J{flag}")));
         javac.args(["-cp", &class_path, "MemberTest.java"]).current_dir(dir.path());
-        finish(javac, "", TIMEOUT);
+        finish(&mut javac, "", TIMEOUT);
         dir
     };
     let source = read_example("client-tests/MemberTest.java");
@@ -176,7 +176,7 @@ fn kazoo_example_passes() {
     copy_example("client-tests/test_kazoo.py", &dir);
     let mut up = zablab_in(&dir);
     up.args(["up", "--temporary", "--", "pytest"]);
-    let printed = finish(up, "", TIMEOUT);
+    let printed = finish(&mut up, "", TIMEOUT);
     assert!(printed.contains("= 7 passed"), "{printed}");
 }
 
@@ -186,6 +186,6 @@ fn curator_example_passes() {
     let mut up = Up::command(zablab(), 3, &["--temporary", "--"]);
     up.arg(java.get_program()).args(java.get_args());
     up.arg(example("client-tests/CuratorFaults.java"));
-    let printed = finish(up, "", TIMEOUT);
+    let printed = finish(&mut up, "", TIMEOUT);
     assert!(printed.contains("all tests passed"), "{printed}");
 }

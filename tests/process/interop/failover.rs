@@ -1,12 +1,11 @@
 //! Tests that an interactive `zkCli.sh` session survives a leader failover.
 
 use std::collections::VecDeque;
-use std::io::{BufReader, Write, pipe};
-use std::process::{ChildStdin, Command};
+use std::io::pipe;
 use std::sync::mpsc::Receiver;
 use std::time::{Duration, Instant};
 
-use zablab_harness::{ChildProcess, Ensemble, finish, spawn_line_reader, zablab};
+use zablab_harness::{ChildProcess, Ensemble, cli_command, finish, spawn_line_reader};
 
 use super::commands;
 
@@ -21,7 +20,6 @@ const BURST: usize = 40;
 /// An interactive `zkCli.sh` process.
 struct ZkCli {
     client: ChildProcess,
-    stdin: ChildStdin,
     lines: Receiver<String>,
     /// The watch events that the test has not consumed yet.
     events: VecDeque<String>,
@@ -34,16 +32,15 @@ impl ZkCli {
         command.args(["-waitforconnection", "-server", hosts]);
         // Use one pipe so that errors stay in order with the other output.
         command.stderr(writer.try_clone().expect("pipe is cloned")).stdout(writer);
-        let (client, stdin, _) = ChildProcess::start(&mut command);
-        let stdin = stdin.expect("stdin is piped");
-        let lines = spawn_line_reader(BufReader::new(reader));
-        let mut client = ZkCli { client, stdin, lines, events: VecDeque::new() };
+        let client = ChildProcess::start(&mut command);
+        let lines = spawn_line_reader(reader);
+        let mut client = ZkCli { client, lines, events: VecDeque::new() };
         client.run_command("sync /");
         client
     }
 
     fn send_line(&mut self, command: &str) {
-        writeln!(self.stdin, "{command}").expect("stdin is open");
+        self.client.send(format!("{command}\n"));
     }
 
     /// Returns the next output line that is not a watch event.
@@ -129,9 +126,8 @@ impl ZkCli {
 
 /// Runs a command in a separate `zablab cli` session and returns its output.
 fn run_in_other_session(ensemble: &Ensemble, words: &[&str]) -> String {
-    let mut client = Command::new(zablab());
-    client.args(["cli", "--wait-for-connection", "--server", &ensemble.all_hosts()]).args(words);
-    finish(client, "", COMMAND_TIMEOUT)
+    let mut client = cli_command(&ensemble.all_hosts());
+    finish(client.arg("--wait-for-connection").args(words), "", COMMAND_TIMEOUT)
 }
 
 #[test]

@@ -1,10 +1,9 @@
 //! Tests dynamic reconfiguration under continuous write load.
 
 use std::fs;
-use std::process::Command;
 use std::time::Duration;
 
-use zablab_harness::{Ensemble, finish, zablab};
+use zablab_harness::{Ensemble, cli};
 
 use super::clients::kazoo;
 use super::crashes::{Writer, check_numbers};
@@ -39,9 +38,7 @@ fn members_join_change_their_role_and_leave_under_load() {
 
     let gone = ensemble.ids().find(|id| *id != joiner && *id != ensemble.leader());
     let gone = gone.expect("another follower exists");
-    let mut cli = Command::new(zablab());
-    cli.args(["cli", "--server", &ensemble.all_hosts(), "reconfig", "-remove", &gone.to_string()]);
-    let config = finish(cli, "", TIMEOUT);
+    let config = cli(&ensemble.all_hosts(), &format!("reconfig -remove {gone}"));
     let (said, config) = config.split_once('\n').expect("multi-line output");
     assert_eq!(said, "Committed new configuration:");
     assert!(!config.contains(&format!("server.{gone}=")), "{config}");

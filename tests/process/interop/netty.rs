@@ -2,11 +2,10 @@
 //! requests before its session is established, including when it reconnects with watches and
 //! credentials.
 
-use std::io::{BufReader, Write};
 use std::process::Stdio;
 use std::time::Duration;
 
-use zablab_harness::{ChildProcess, Ensemble, root, spawn_line_reader};
+use zablab_harness::{ChildProcess, Ensemble, root};
 
 use super::commands;
 use crate::certificates::Certificates;
@@ -43,10 +42,9 @@ fn check_session_survives_failover(mut ensemble: Ensemble, properties: &[&str]) 
     java.arg("-Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty");
     java.arg(root().join("tests/process/clients/Netty.java")).arg(ensemble.all_hosts());
     java.stdin(Stdio::piped()).stdout(Stdio::piped());
-    let (client, stdin, stdout) = ChildProcess::start(&mut java);
-    let lines = spawn_line_reader(BufReader::new(stdout.expect("stream is piped")));
-    assert_eq!(lines.recv_timeout(TIMEOUT).as_deref(), Ok("ready"));
+    let mut client = ChildProcess::start(&mut java);
+    assert_eq!(client.lines().recv_timeout(TIMEOUT).as_deref(), Ok("ready"));
     ensemble.crash(ensemble.leader());
-    stdin.expect("stream is piped").write_all(b"\n").expect("stdin is open");
+    client.send("\n");
     client.finish(TIMEOUT);
 }

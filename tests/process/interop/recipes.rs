@@ -1,6 +1,6 @@
 //! Runs unmodified third-party clients and recipes against an ensemble.
 
-use std::io::{BufReader, Write, pipe};
+use std::io::pipe;
 use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::Duration;
@@ -46,7 +46,7 @@ fn curator_recipes_work() {
     let ensemble = Ensemble::start(3);
     let mut java = commands::curator();
     java.arg(root().join("tests/process/clients/Curator.java")).arg(ensemble.all_hosts());
-    let printed = finish(java, "", TIMEOUT);
+    let printed = finish(&mut java, "", TIMEOUT);
     assert!(printed.contains("all recipes"), "{printed}");
 }
 
@@ -67,7 +67,7 @@ fn curator_course_examples_tolerate_failures() {
     java.arg(root().join("tests/process/clients/Production.java")).arg(ensemble.all_hosts());
     let classes = TempDir::new();
     java.arg(root().join("tests/process/clients/LessonSnippets.java")).arg(classes.path());
-    let printed = finish(java, "", TIMEOUT);
+    let printed = finish(&mut java, "", TIMEOUT);
     assert!(printed.contains("lesson snippets passed"), "{printed}");
     assert!(printed.contains("6 failures borne"), "{printed}");
 }
@@ -85,20 +85,18 @@ fn c_client_basic_operations_work() {
     let (reader, writer) = pipe().expect("pipe is created");
     let mut command = Command::new(cli);
     command.arg(ensemble.all_hosts()).stdin(Stdio::piped()).stdout(Stdio::null());
-    let (client, stdin, _) = ChildProcess::start(command.stderr(writer));
-    let mut stdin = stdin.expect("stdin is piped");
-    let lines = spawn_line_reader(BufReader::new(reader));
+    let mut client = ChildProcess::start(command.stderr(writer));
+    let lines = spawn_line_reader(reader);
 
     let mut printed: Vec<String> = Vec::new();
     for (input, expected) in C_DIALOGUE {
-        stdin.write_all(input.as_bytes()).expect("stdin is open");
+        client.send(input);
         while !expected.iter().all(|line| printed.iter().any(|it| it.trim_end() == *line)) {
             let line = lines.recv_timeout(TIMEOUT);
             printed.push(line.unwrap_or_else(|_| panic!("{expected:?} not found in {printed:#?}")));
         }
     }
 
-    stdin.write_all(b"quit\n").expect("stdin is open");
-    drop(stdin);
+    client.send("quit\n");
     client.finish(TIMEOUT);
 }

@@ -3,9 +3,7 @@
 use std::process::Stdio;
 use std::time::Duration;
 
-use zablab_harness::{
-    Ensemble, STARTUP_TIMEOUT, four_letter, spawn_line_reader, wait_for, wait_until,
-};
+use zablab_harness::{ChildProcess, Ensemble, STARTUP_TIMEOUT, four_letter, wait_until};
 
 use super::clients::kazoo;
 use super::commands;
@@ -32,15 +30,10 @@ fn read_only_client_is_served_without_leader() {
 
     let mut reader = commands::python("read_only.py");
     reader.args(["return", &ensemble.hosts([left, killed[0]])]).stdout(Stdio::piped());
-    let mut reader = reader.spawn().expect("Python starts");
-    let lines =
-        spawn_line_reader(std::io::BufReader::new(reader.stdout.take().expect("stream is piped")));
-    assert_eq!(lines.recv_timeout(TIMEOUT).as_deref(), Ok("read-only"));
+    let mut reader = ChildProcess::start(&mut reader);
+    assert_eq!(reader.lines().recv_timeout(TIMEOUT).as_deref(), Ok("read-only"));
     ensemble.serve(killed[0]);
-    let ended = wait_for(TIMEOUT, || reader.try_wait().expect("child process handle"));
-    // The process has usually exited already.
-    let _ = reader.kill();
-    assert!(ended.is_some_and(|status| status.success()), "{ended:?}");
+    reader.finish(TIMEOUT);
     assert_eq!(four_letter(ensemble.port(left), "isro").as_deref(), Some("rw"));
 }
 

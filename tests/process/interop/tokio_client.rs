@@ -1,6 +1,5 @@
 //! Tests the third-party `zookeeper-client` crate, including a leader failover.
 
-use std::io::{BufRead, BufReader, Write};
 use std::process::Stdio;
 use std::time::Duration;
 
@@ -17,17 +16,14 @@ fn rust_client_works_across_leader_failover() {
     let mut ensemble = Ensemble::start(3);
     let mut command = commands::tokio_client();
     command.arg(ensemble.all_hosts()).stdin(Stdio::piped()).stdout(Stdio::piped());
-    let (client, stdin, stdout) = ChildProcess::start(&mut command);
-    let mut stdin = stdin.expect("stdin is piped");
-    let lines = BufReader::new(stdout.expect("stdout is piped")).lines();
+    let mut client = ChildProcess::start(&mut command);
     let mut said = Vec::new();
     // Every wait in the client has a timeout, so this loop terminates.
-    for line in lines {
-        let line = line.expect("valid UTF-8");
+    for line in client.lines() {
         if line == "kill the leader" {
             let leader = ensemble.leader();
             ensemble.crash(leader);
-            stdin.write_all(b"killed\n").expect("stdin is open");
+            client.send("killed\n");
         }
         said.push(line);
     }

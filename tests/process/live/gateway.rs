@@ -3,9 +3,7 @@
 use std::time::Instant;
 
 use serde_json::{Value, json};
-use zablab_harness::{Control, Ensemble, STARTUP_TIMEOUT};
-
-use super::cli;
+use zablab_harness::{Control, Ensemble, STARTUP_TIMEOUT, cli};
 
 /// Admits only the user `bob`, whose password is `secret`.
 const BOB_ACL: &str = "digest:bob:fyVmFCwVbTJYrznoSu1koqYEYF0=:cdrwa";

@@ -5,7 +5,7 @@ use std::thread;
 
 use zablab_core::prng::Prng;
 use zablab_explain::{Reader, Report};
-use zablab_harness::{Ensemble, zablab};
+use zablab_harness::{Ensemble, SetOnDrop, capture, cli, cli_command};
 use zablab_tests::sweep;
 
 /// Each fault with the action that ends it, and the kinds of findings that describe it.
@@ -31,7 +31,7 @@ fn a_failover_leads_the_report_and_no_consequence_is_its_cause() {
                 scope.spawn(|| write_until(&hosts, &is_over));
             }
             let _end = SetOnDrop(&is_over);
-            super::cli(&hosts, "create /before");
+            cli(&hosts, "create /before");
             control.perform(&format!("{fault} {leader}"));
             control.perform("wait");
             control.perform(&repair.replace("ID", &leader.to_string()));
@@ -60,16 +60,6 @@ fn a_failover_leads_the_report_and_no_consequence_is_its_cause() {
 /// Some of these writes meet the failover, and are turned away.
 fn write_until(hosts: &str, is_over: &AtomicBool) {
     while !is_over.load(Ordering::Relaxed) {
-        let arguments = ["cli", "--server", hosts, "--timeout", "1000", "create", "-s", "/n"];
-        std::process::Command::new(zablab()).args(arguments).output().expect("the binary starts");
-    }
-}
-
-/// Ends the writers also if an assertion fails.
-struct SetOnDrop<'a>(&'a AtomicBool);
-
-impl Drop for SetOnDrop<'_> {
-    fn drop(&mut self) {
-        self.0.store(true, Ordering::Relaxed);
+        capture(cli_command(hosts).args(["--timeout", "1000", "create", "-s", "/n"]));
     }
 }

@@ -2,10 +2,8 @@
 
 use serde_json::{Value, json};
 use zablab_core::types::ServerId;
-use zablab_harness::Ensemble;
+use zablab_harness::{Ensemble, cli};
 use zablab_sim::{Host, runs, script};
-
-use super::cli;
 
 /// With this tick, a server gives up on a silent peer after one second.
 const SHORT_TICK: [&str; 2] = ["--tick-time", "200ms"];

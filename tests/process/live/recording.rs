@@ -8,9 +8,7 @@ use std::os::unix::fs::PermissionsExt;
 use serde_json::json;
 use zablab_core::recording::{Content, EndReason, Reader};
 use zablab_harness::requests::{create, set_data};
-use zablab_harness::{Control, Ensemble};
-
-use super::cli;
+use zablab_harness::{Control, Ensemble, cli};
 
 /// Requests the recording, and returns the response after its head.
 fn follow(control: &Control, query: &str) -> BufReader<TcpStream> {
@@ -41,11 +39,6 @@ fn end_reason(file: &[u8]) -> Option<EndReason> {
     }
 }
 
-fn restart(control: &Control) {
-    let (code, response) = control.request("POST /live/restart", "");
-    assert_eq!(code, 200, "{response}");
-}
-
 fn assert_state(control: &Control, state: &str, reason: Option<&str>) {
     let recording = &control.status()["recording"];
     assert_eq!(json!([recording["state"], recording["reason"]]), json!([state, reason]));
@@ -70,7 +63,7 @@ fn streams_the_file_until_a_restart_replaces_it() {
         assert_eq!((code, &error["error"]), (400, &json!("invalid-request")), "{from}");
     }
 
-    restart(&control);
+    control.restart();
     received.extend(read_to_end(whole));
     assert_eq!(end_reason(&received), Some(EndReason::Stopped));
     assert_eq!(read_to_end(rest), received[9..]);
@@ -106,7 +99,7 @@ fn the_server_outlives_the_size_limits() {
     let tail = read_to_end(follow(&control, &format!("from={}", size - 1000)));
     assert!(contains(&tail, "limit of 32 MiB"));
 
-    restart(&control);
+    control.restart();
     assert_state(&control, "off", Some("data-too-large"));
     assert_eq!(end_reason(&read_to_end(follow(&control, ""))), Some(EndReason::DataTooLarge));
     cli(&hosts, "delete /large0");
@@ -123,7 +116,7 @@ fn a_server_with_other_settings_ends_the_recording() {
     let sasl = format!("-Djava.security.auth.login.config={}", jaas.display());
     for (option, cause) in [("-Dzookeeper.snapCount=50", "-D option"), (&sasl, "SASL")] {
         fs::write(dir.join("java.env"), format!("JVMFLAGS={option}\n")).expect("write failed");
-        restart(&control);
+        control.restart();
         cli(&ensemble.all_hosts(), "create -s /unrecorded");
         assert_state(&control, "off", Some("unsupported"));
         let file = read_to_end(follow(&control, ""));
@@ -135,7 +128,7 @@ fn a_server_with_other_settings_ends_the_recording() {
 fn no_record_creates_no_file() {
     let ensemble = Ensemble::supervised(1, &["--no-record"]);
     let control = ensemble.control();
-    restart(&control);
+    control.restart();
     assert_state(&control, "off", Some("disabled"));
     assert_eq!(control.request("GET /live/recording", "").0, 409);
     assert!(!ensemble.dir().join("live.zrec").exists());

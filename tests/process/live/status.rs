@@ -1,10 +1,10 @@
 //! The contents of the status document, and its stream.
 
-use std::io::{BufRead, BufReader, Write};
-use std::process::{Command, Stdio};
+use std::io::{BufRead, BufReader};
+use std::process::Stdio;
 
 use serde_json::{Value, json};
-use zablab_harness::{ChildProcess, Ensemble, zablab};
+use zablab_harness::{ChildProcess, Ensemble, cli_command};
 
 /// The length at which the status ends a list.
 const ITEMS_MAX: usize = 200;
@@ -21,14 +21,12 @@ fn stream_shows_sessions_and_watches_in_bounded_lists() {
     };
     assert_eq!(with_watches(0)["sessions"], json!({ "total": 0, "items": [] }));
 
-    let mut cli = Command::new(zablab());
-    cli.args(["cli", "--timeout", "20000", "--server", &ensemble.all_hosts()]);
+    let mut cli = cli_command(&ensemble.all_hosts());
+    cli.args(["--timeout", "20000"]);
     cli.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null());
-    let (_client, stdin, _) = ChildProcess::start(&mut cli);
-    let mut stdin = stdin.expect("stdin is piped");
+    let mut client = ChildProcess::start(&mut cli);
     let long = format!("/{}", "x".repeat(1000));
-    let commands = format!("create -e /e\nls -w /\naddWatch -m PERSISTENT /e\naddWatch {long}");
-    writeln!(stdin, "{commands}").expect("stdin is open");
+    client.send(format!("create -e /e\nls -w /\naddWatch -m PERSISTENT /e\naddWatch {long}\n"));
     let status = with_watches(3);
     let (session, connection) =
         (&status["sessions"]["items"][0], &status["connections"]["items"][0]);
@@ -49,9 +47,9 @@ fn stream_shows_sessions_and_watches_in_bounded_lists() {
     });
     assert_eq!(state["recent"][1], create);
 
-    writeln!(stdin, "removewatches /e -a").expect("stdin is open");
+    client.send("removewatches /e -a\n");
     for index in 0..ITEMS_MAX {
-        writeln!(stdin, "addWatch /w{index}").expect("stdin is open");
+        client.send(format!("addWatch /w{index}\n"));
     }
     let status = with_watches(ITEMS_MAX + 2);
     assert_eq!(status["watches"]["items"].as_array().map(Vec::len), Some(ITEMS_MAX));

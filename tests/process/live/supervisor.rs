@@ -2,10 +2,9 @@
 
 use serde_json::json;
 use zablab_harness::{
-    Ensemble, STARTUP_TIMEOUT, Up, is_running, mode, run_to_failure, signal, wait_for, wait_until,
+    Ensemble, STARTUP_TIMEOUT, Up, cli, is_running, mode, run_to_failure, signal, wait_for,
+    wait_until,
 };
-
-use super::cli;
 
 #[test]
 fn fault_command_controls_the_processes() {
@@ -78,7 +77,7 @@ fn changes_by_hand_are_seen_and_can_be_controlled() {
     ensemble.serve(id);
     control.perform("pause all");
     control.perform("isolate 1");
-    assert_eq!(control.request("POST /live/restart", "").0, 200);
+    control.restart();
     assert_ne!(control.pid(id), ensemble.pid(id));
     assert_eq!(control.status()["blocked"], json!([]));
     assert_eq!(control.server(id)["state"]["currentEpoch"], 2, "the data is kept");

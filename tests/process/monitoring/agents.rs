@@ -87,8 +87,7 @@ fn output_is_compatible_with_telegraf_and_datadog() {
 #[test]
 fn prometheus_exports_metrics_for_standard_alerts() {
     let port = free_ports(1);
-    let server = Standalone::new(&format!("{PROMETHEUS}metricsProvider.httpPort={port}\n"));
-    server.expect("start", 0);
+    let server = Standalone::started(&format!("{PROMETHEUS}metricsProvider.httpPort={port}\n"));
     server.cli("create /a\n");
     let (status, text) = curl(&format!("http://127.0.0.1:{port}/metrics"), &[]);
     assert_eq!(status, 200);

@@ -12,8 +12,7 @@ use crate::certificates::Certificates;
 fn started(lines: &str) -> (Standalone, u16) {
     let port = free_ports(1);
     let server =
-        Standalone::new(&format!("admin.enableServer=true\nadmin.serverPort={port}\n{lines}"));
-    server.expect("start", 0);
+        Standalone::started(&format!("admin.enableServer=true\nadmin.serverPort={port}\n{lines}"));
     (server, port)
 }
 
@@ -37,7 +36,7 @@ fn server_runs_if_admin_server_cannot_start() {
         let (server, port) = started(lines);
         server.expect("status", 0);
         assert!(TcpStream::connect(("127.0.0.1", port)).is_err(), "{lines}");
-        let log = fs::read_to_string(server.folder.path().join("data/zablab.log"));
+        let log = fs::read_to_string(server.path("data/zablab.log"));
         assert!(log.expect("log exists").contains("AdminServer port is disabled"), "{lines}");
     }
 }
@@ -89,7 +88,7 @@ fn snapshot_requires_root_acl_and_is_restorable() {
     assert_eq!(status, 200);
     let zxid = head.lines().find_map(|line| line.strip_prefix("last_zxid: 0x")).expect(&head);
     let restored = Standalone::new("");
-    let data = restored.folder.path().join("data/version-2");
+    let data = restored.path("data/version-2");
     fs::create_dir(&data).expect("directory is writable");
     fs::copy(&file, data.join(format!("snapshot.{zxid}"))).expect("directory is writable");
     restored.expect("start", 0);
@@ -106,7 +105,7 @@ fn snapshot_of_an_idle_leader_has_the_first_zxid_of_its_epoch() {
         port + 1,
         port + 2
     ));
-    fs::write(server.folder.path().join("data/myid"), "1").expect("directory is writable");
+    fs::write(server.path("data/myid"), "1").expect("directory is writable");
     let run_until_leading = |command| {
         server.expect(command, 0);
         let leads = || four_letter(server.port, "srvr").filter(|it| it.contains("Mode: leader"));
@@ -116,7 +115,7 @@ fn snapshot_of_an_idle_leader_has_the_first_zxid_of_its_epoch() {
     server.cli("create /a kept\n");
     run_until_leading("restart");
     let restored = Standalone::new("");
-    let file = restored.folder.path().join("data/version-2/snapshot.200000000");
+    let file = restored.path("data/version-2/snapshot.200000000");
     let (file, auth) = (file.display().to_string(), "Authorization:digest a:b");
     let options = ["--create-dirs", "-H", auth, "-o", &file, "-D", "-"];
     let (_, head) = curl(&url(port, "snapshot"), &options);

@@ -41,11 +41,10 @@ fn the_packet_counters_restart_in_read_only_mode() {
 fn every_interface_reports_the_same_packet_counters() {
     let admin = free_ports(1);
     let metrics = free_ports(1);
-    let server = Standalone::new(&format!(
+    let server = Standalone::started(&format!(
         "{SETTINGS}admin.enableServer=true\nadmin.serverPort={admin}\n\
          {PROMETHEUS}metricsProvider.httpPort={metrics}\n"
     ));
-    server.expect("start", 0);
     command(admin, "stat_reset");
     ask(server.port, "ruok");
 

@@ -1,33 +1,17 @@
 //! Tests of listen addresses and connection limits.
 
 use std::net::{TcpListener, TcpStream};
-use std::sync::Arc;
-use std::thread;
 use std::time::Duration;
 
-use zablab_harness::{STARTUP_TIMEOUT, mode, wait_for};
+use zablab_harness::{Periodic, STARTUP_TIMEOUT, mode, wait_for};
 
 use super::{IDS, three_servers};
 
-/// Another program, which closes every connection to its port. Dropping it frees the port.
-pub struct OtherProgram {
-    _listener: Arc<TcpListener>,
-}
-
-impl OtherProgram {
-    pub fn occupy(port: u16) -> OtherProgram {
-        let listener = Arc::new(TcpListener::bind(("127.0.0.1", port)).expect("port is free"));
-        listener.set_nonblocking(true).expect("the socket is open");
-        let while_occupied = Arc::downgrade(&listener);
-        thread::spawn(move || {
-            while let Some(listener) = while_occupied.upgrade() {
-                drop(listener.accept());
-                drop(listener);
-                thread::sleep(Duration::from_millis(10));
-            }
-        });
-        OtherProgram { _listener: listener }
-    }
+/// Acts as another program, which closes every connection to its port. Dropping it frees the port.
+pub fn occupy(port: u16) -> Periodic {
+    let listener = TcpListener::bind(("127.0.0.1", port)).expect("port is free");
+    listener.set_nonblocking(true).expect("the socket is open");
+    Periodic::start(Duration::from_millis(10), move || drop(listener.accept()))
 }
 
 #[test]
@@ -37,7 +21,7 @@ fn a_winner_without_its_quorum_port_returns_to_looking_and_leads_once_it_is_free
     // With equal logs, server 2 wins the next election.
     trio.write(3, 1);
     trio.assert_all_replicated();
-    let other_program = OtherProgram::occupy(trio.ports(2).quorum);
+    let other_program = occupy(trio.ports(2).quorum);
     trio.crash(3);
     trio.wait_for_line(2, "(Quorum port): Address already in use");
     trio.wait_for_line(2, "no longer Leading: this server could not open its quorum port");
@@ -53,7 +37,7 @@ fn a_server_whose_quorum_port_is_in_use_starts_and_follows() {
     // LEADING, and a failed attempt leaves server 2 without a follower for `initLimit`.
     let short_attempts = "initLimit=5\n";
     let mut trio = three_servers();
-    let _other_program = OtherProgram::occupy(trio.ports(3).quorum);
+    let _other_program = occupy(trio.ports(3).quorum);
     trio.spawn_with(3, short_attempts);
     trio.wait_for_line(3, "is in use; this server cannot lead on it");
     trio.spawn_with(2, short_attempts);
@@ -68,7 +52,7 @@ fn a_server_whose_quorum_port_is_in_use_starts_and_follows() {
 #[test]
 fn the_only_voter_leads_without_its_quorum_port() {
     let mut trio = three_servers();
-    let other_program = OtherProgram::occupy(trio.ports(1).quorum);
+    let other_program = occupy(trio.ports(1).quorum);
     trio.configure_members(1, &[1], "standaloneEnabled=false\n");
     trio.spawn(1);
     trio.wait_for_mode(1, "leader");
@@ -81,7 +65,7 @@ fn the_only_voter_leads_without_its_quorum_port() {
 #[test]
 fn one_free_election_address_suffices() {
     let mut trio = three_servers();
-    let _other_program = OtherProgram::occupy(trio.ports(3).election);
+    let _other_program = occupy(trio.ports(3).election);
     let lines = trio.line(3, &["127.0.0.2", "127.0.0.1"]) + "multiAddress.enabled=true\n";
     trio.spawn_with(3, &lines);
     trio.serve_with(2, &lines);

@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 
 use zablab_core::config::Revision;
-use zablab_harness::{Fault, STARTUP_TIMEOUT, Servers, TempDir};
+use zablab_harness::{STARTUP_TIMEOUT, Servers, TempDir};
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::messages::{FramesRequest, Request, Source};
 
@@ -100,10 +100,7 @@ fn real_outage_ms(binary: &Path, tick_ms: u32, signal: &str) -> Result<f64> {
     let settings = format!("tickTime={tick_ms}\ninitLimit={INIT_LIMIT}\nsyncLimit={SYNC_LIMIT}\n");
     let mut servers = Servers::new(binary, folder.path(), 3, &settings)?;
     let members = servers.ids();
-    for id in &members {
-        servers.configure(*id, &members)?;
-    }
-    servers.inject(Fault::Start, &members)?;
+    servers.start_ensemble(&members)?;
     if !servers.wait_until_all_serving(STARTUP_TIMEOUT) {
         return Err(format!("the servers elected no leader within {STARTUP_TIMEOUT:?}").into());
     }

@@ -214,6 +214,13 @@ impl Ensemble {
         self.servers.folder(id)
     }
 
+    /// Returns the command that runs `zablab NAME` on the `zoo.cfg` of server `id`.
+    pub fn command(&self, id: u16, name: &str) -> Command {
+        let mut command = Command::new(zablab());
+        command.arg(name).arg(self.server_dir(id).join("zoo.cfg"));
+        command
+    }
+
     /// Returns the `dataDir` of server `id`.
     pub fn data_dir(&self, id: u16) -> PathBuf {
         self.servers.data_dir(id)

@@ -5,11 +5,21 @@ use std::io;
 use std::path::Path;
 
 use super::Servers;
+use crate::fault::Fault;
 use crate::ports::Ports;
 
 const NO_AUTOCREATE: &str = "db.autocreate=false\n";
 
 impl Servers {
+    /// Configures `members` as an ensemble, and starts them.
+    ///
+    /// # Errors
+    /// Fails if a file cannot be written, or a server cannot be spawned.
+    pub fn start_ensemble(&mut self, members: &[u16]) -> io::Result<()> {
+        members.iter().try_for_each(|id| self.configure(*id, members))?;
+        self.inject(Fault::Start, members)
+    }
+
     /// Writes the server's `myid` and a `zoo.cfg` that lists `members`, for use at its next start.
     /// Without members, the server runs standalone.
     ///

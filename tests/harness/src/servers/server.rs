@@ -8,7 +8,8 @@ use std::process::{Command, ExitStatus, Stdio};
 use std::time::Duration;
 
 use crate::child::ChildProcess;
-use crate::cpu_limit::CpuLimit;
+use crate::cpu_limit::limit_cpu;
+use crate::periodic::Periodic;
 use crate::slow_disk::delay_fsyncs;
 use crate::zookeeper::ZooKeeper;
 
@@ -46,7 +47,7 @@ pub(super) struct Server {
     /// The process that delays the server's fsyncs. It is dropped first, because it can keep a
     /// killed server from exiting.
     tracer: Option<ChildProcess>,
-    cpu_limit: Option<CpuLimit>,
+    cpu_limit: Option<Periodic>,
     pub process: Option<ChildProcess>,
     pub is_paused: bool,
     pub stop_status: Option<ExitStatus>,
@@ -141,7 +142,7 @@ impl Server {
     pub(crate) fn limit_cpu(&mut self, percent: Option<u32>) -> io::Result<()> {
         self.cpu_limit = None;
         if let (Some(process), Some(percent)) = (&self.process, percent) {
-            self.cpu_limit = Some(CpuLimit::start(process.id(), percent)?);
+            self.cpu_limit = Some(limit_cpu(process.id(), percent)?);
         }
         Ok(())
     }

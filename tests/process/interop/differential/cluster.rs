@@ -8,11 +8,11 @@ use std::time::Duration;
 use zablab_core::types::Zxid;
 use zablab_core::wire::client::{Request, Response, WatcherEvent};
 use zablab_harness::{
-    Ensemble, Ports, RawSession, Reply, STARTUP_TIMEOUT, Session, Timeouts, wait_for,
+    Ensemble, Periodic, Ports, RawSession, Reply, STARTUP_TIMEOUT, Session, Timeouts, wait_for,
 };
 use zablab_tests::workload::driver::ServerMessage;
 
-use super::heartbeat::Heartbeat;
+use super::heartbeat;
 use super::sockets::Implementation;
 
 /// The ids of the running servers. Any other member exists only in the configuration.
@@ -29,7 +29,7 @@ pub const TIMEOUTS: Timeouts = Timeouts { session: Duration::from_secs(600), ..T
 /// A running ensemble and its clients.
 pub struct Cluster {
     /// Dropped first, because another test may reuse the ports of a stopped ensemble.
-    heartbeats: Vec<Heartbeat>,
+    heartbeats: Vec<Periodic>,
     pub ensemble: Ensemble,
     program: Implementation,
     clients: Vec<RawSession>,
@@ -64,7 +64,7 @@ impl Cluster {
         for id in RUNNING {
             let client = self.open_session(id);
             if self.program == Implementation::ZooKeeper {
-                self.heartbeats.push(Heartbeat::start(self.ensemble.address(id), client));
+                self.heartbeats.push(heartbeat::start(self.ensemble.address(id), client));
             }
         }
     }

@@ -20,13 +20,13 @@ use zablab_core::tree::Database;
 use zablab_core::wire::client::{DeleteRequest, MultiOp, Request};
 use zablab_harness::requests::{create, create_ephemeral, new_data, set_data};
 use zablab_harness::{
-    Control, Ensemble, RawSession, STARTUP_TIMEOUT, Session, Timeouts, finish, wait_for,
+    Control, Ensemble, RawSession, STARTUP_TIMEOUT, Session, SetOnDrop, Timeouts, finish, wait_for,
     wait_until, zablab,
 };
 use zablab_sim::recorded::{StopReason, replay};
 use zablab_sim::simulation::trace::EventKind;
 
-use crate::peers::sockets::OtherProgram;
+use crate::peers::sockets::occupy;
 
 /// With these settings, a few writes are enough for a snapshot or for a DIFF from the log.
 const SETTINGS: &str = "commitLogCount=5\nsnapCount=60\npreAllocSize=16\n";
@@ -72,8 +72,7 @@ impl Run {
             fs::write(path, text + SETTINGS).expect("directory is writable");
         }
         let control = ensemble.control();
-        let (code, response) = control.request("POST /live/restart", "");
-        assert_eq!(code, 200, "{response}");
+        control.restart();
         Run { ensemble, control, timeouts: Timeouts { reply: reply_timeout, ..Timeouts::DEFAULT } }
     }
 
@@ -166,7 +165,7 @@ impl Run {
 fn assert_equals_dump(database: &Database, data_dir: &Path) {
     let mut dump = Command::new(zablab());
     dump.args(["dump", "--json", "--at", &database.last_zxid.to_string()]).arg(data_dir);
-    let printed = finish(dump, "", STARTUP_TIMEOUT);
+    let printed = finish(&mut dump, "", STARTUP_TIMEOUT);
     let items = printed.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
     let mut dumped: Vec<String> = (items.filter(|item| item["path"].is_string()))
         .map(|item| {
@@ -210,8 +209,8 @@ fn a_winner_without_its_quorum_port_replays() {
     let run = Run::start(3, "10s", STARTUP_TIMEOUT);
     let leader = run.ensemble.leader();
     let followers: Vec<u16> = run.ensemble.ids().filter(|id| *id != leader).collect();
-    let occupy = |id: &u16| OtherProgram::occupy(run.ensemble.ports(*id).quorum);
-    let other_programs: Vec<OtherProgram> = followers.iter().map(occupy).collect();
+    let ports = followers.iter().map(|id| run.ensemble.ports(*id).quorum);
+    let other_programs: Vec<_> = ports.map(occupy).collect();
     run.attempt("kill leader");
 
     let has_given_up =
@@ -231,7 +230,7 @@ fn old_logs_are_left_out_of_a_recording() -> io::Result<()> {
     }
     // These servers start within the recording, and then at the beginning of the next one.
     run.lag(2)?;
-    assert_eq!(run.control.request("POST /live/restart", "").0, 200);
+    run.control.restart();
     run.lag(MANY_WRITES)?;
     run.orphan_a_proposal()?;
     assert_eq!(run.control.status()["recording"]["state"], "on");
@@ -316,15 +315,6 @@ fn inject_fault(run: &Run, prng: &mut Prng, is_active: &AtomicBool) {
             }
             is_active.store(true, Ordering::Relaxed);
         }
-    }
-}
-
-/// Sets a flag when dropped, so that the load also ends after a panic.
-struct SetOnDrop<'a>(&'a AtomicBool);
-
-impl Drop for SetOnDrop<'_> {
-    fn drop(&mut self) {
-        self.0.store(true, Ordering::Relaxed);
     }
 }
 

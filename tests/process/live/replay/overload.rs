@@ -29,7 +29,7 @@ fn an_overloaded_ensemble_replays() -> io::Result<()> {
         let limits = "globalOutstandingLimit=120\nmaxBatchSize=20\n";
         fs::write(&path, fs::read_to_string(&path)? + limits)?;
     }
-    assert_eq!(run.control.request("POST /live/restart", "").0, 200);
+    run.control.restart();
 
     let follower = run.ensemble.follower();
     let mut clients: Vec<RawSession> = (0..20).map(|_| run.ensemble.connect(follower)).collect();

@@ -118,10 +118,7 @@ pub fn apply_steps(steps: &[Step], servers: &mut Servers, common: &SharedState) 
 /// Fails if a server cannot be started or its directory cannot be written.
 pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
     let mut servers = create_servers(options, MAX_SERVER_ID, "")?;
-    for id in 1..=3 {
-        servers.configure(id, &[1, 2, 3])?;
-        servers.inject(Fault::Start, &[id])?;
-    }
+    servers.start_ensemble(&[1, 2, 3])?;
     expect_all_serving(&mut servers, report);
 
     let common = Arc::new(SharedState::new(Arc::clone(report), options));

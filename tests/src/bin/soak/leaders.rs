@@ -3,12 +3,10 @@
 
 use std::net::SocketAddr;
 use std::path::PathBuf;
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
-use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
-use zablab_harness::{Mode, lock_ignoring_poison, probe_mode};
+use zablab_harness::{Mode, Periodic, lock_ignoring_poison, probe_mode};
 
 use crate::report::Report;
 
@@ -29,40 +27,30 @@ pub struct Leadership {
 /// Polls all servers in the background to record leader changes.
 pub struct LeaderMonitor {
     seen: Arc<Mutex<Vec<Leadership>>>,
-    stopped: Arc<AtomicBool>,
-    threads: Vec<JoinHandle<()>>,
+    threads: Vec<Periodic>,
 }
 
 impl LeaderMonitor {
     /// Starts polling `servers`, each given as (id, client address, directory).
     pub fn watch(report: &Arc<Report>, servers: Vec<(u16, SocketAddr, PathBuf)>) -> LeaderMonitor {
         let seen = Arc::new(Mutex::new(Vec::new()));
-        let stopped = Arc::new(AtomicBool::new(false));
         let watcher = |(id, address, folder): (u16, SocketAddr, PathBuf)| {
             let seen = Arc::clone(&seen);
-            let stopped = Arc::clone(&stopped);
             let report = Arc::clone(report);
-            std::thread::spawn(move || {
-                while !stopped.load(Ordering::SeqCst) {
-                    if let Some(Mode::Leader(epoch)) = probe_mode(address, &folder) {
-                        record_leader(&report, &seen, epoch, id);
-                    }
-                    std::thread::sleep(POLL_INTERVAL);
+            Periodic::start(POLL_INTERVAL, move || {
+                if let Some(Mode::Leader(epoch)) = probe_mode(address, &folder) {
+                    record_leader(&report, &seen, epoch, id);
                 }
             })
         };
 
         let threads = servers.into_iter().map(watcher).collect();
-        LeaderMonitor { seen, stopped, threads }
+        LeaderMonitor { seen, threads }
     }
 
     /// Stops polling and returns the observed leaders, sorted by epoch.
     pub fn finish(self) -> Vec<Leadership> {
-        self.stopped.store(true, Ordering::SeqCst);
-        for thread in self.threads {
-            // The threads only poll and record, so their results can be ignored.
-            let _ = thread.join();
-        }
+        drop(self.threads);
         let mut seen = lock_ignoring_poison(&self.seen).clone();
         seen.sort_by_key(|leadership| leadership.epoch);
         seen

@@ -51,10 +51,7 @@ pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
     // This server may later be removed from the ensemble and added again.
     let small_id = members.iter().copied().find(|id| servers.is_zablab(*id));
     let small = small_id.and_then(|id| SmallDisk::mount(servers.data_dir(id), report));
-    for id in &members {
-        servers.configure(*id, &members)?;
-        servers.inject(Fault::Start, &[*id])?;
-    }
+    servers.start_ensemble(&members)?;
     expect_all_serving(&mut servers, report);
 
     let common = Arc::new(SharedState::new(Arc::clone(report), options));

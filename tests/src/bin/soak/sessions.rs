@@ -4,15 +4,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::net::SocketAddr;
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
-use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
 use zablab_core::prng::Prng;
 use zablab_core::wire::client::{Request, Response};
 use zablab_harness::requests::create;
-use zablab_harness::{Fault, Network, lock_ignoring_poison};
+use zablab_harness::{Network, Periodic, lock_ignoring_poison};
 
 use crate::client::Client;
 use crate::faults::{FaultGenerator, FaultInjector, PROCESS_FAULTS};
@@ -65,10 +63,7 @@ fn plan(seed: u64, rounds: u64) -> Vec<PlannedSession> {
 pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
     let mut servers = create_servers(options, SERVERS, "")?;
     let members: Vec<u16> = (1..=SERVERS).collect();
-    for id in &members {
-        servers.configure(*id, &members)?;
-        servers.inject(Fault::Start, &[*id])?;
-    }
+    servers.start_ensemble(&members)?;
     if !servers.wait_until_all_serving(READY_TIMEOUT) {
         report.record_failure("timed out waiting for the servers to start".to_owned());
         return Ok(());
@@ -167,51 +162,35 @@ fn create_parent(servers: &[SocketAddr]) {
 /// Polls the ephemeral znodes through every server, because any one of them may be paused.
 struct DeletionMonitor {
     gone: Arc<Mutex<BTreeMap<String, Instant>>>,
-    stopped: Arc<AtomicBool>,
-    threads: Vec<JoinHandle<()>>,
+    threads: Vec<Periodic>,
 }
 
 impl DeletionMonitor {
     fn open(servers: &[SocketAddr]) -> DeletionMonitor {
         let gone = Arc::new(Mutex::new(BTreeMap::new()));
-        let stopped = Arc::new(AtomicBool::new(false));
-        let eye = |address: &SocketAddr| {
-            let address = *address;
-            let gone = Arc::clone(&gone);
-            let stopped = Arc::clone(&stopped);
-            std::thread::spawn(move || poll_deletions(address, &gone, &stopped))
-        };
-        DeletionMonitor { threads: servers.iter().map(eye).collect(), gone, stopped }
+        let threads = servers.iter().map(|address| poll_deletions(*address, Arc::clone(&gone)));
+        DeletionMonitor { threads: threads.collect(), gone }
     }
 
     /// Stops polling and returns the time at which each znode was first seen to be deleted.
     fn close(self) -> BTreeMap<String, Instant> {
-        self.stopped.store(true, Ordering::SeqCst);
-        for thread in self.threads {
-            // The threads only poll and record, so their results can be ignored.
-            let _ = thread.join();
-        }
+        drop(self.threads);
         lock_ignoring_poison(&self.gone).clone()
     }
 }
 
-fn poll_deletions(
-    address: SocketAddr,
-    gone: &Mutex<BTreeMap<String, Instant>>,
-    stopped: &AtomicBool,
-) {
+fn poll_deletions(address: SocketAddr, gone: Arc<Mutex<BTreeMap<String, Instant>>>) -> Periodic {
     let mut client = Client::new(&[address], TIMEOUT_MAX, 0);
     let mut there: BTreeSet<String> = BTreeSet::new();
-    while !stopped.load(Ordering::SeqCst) {
+    Periodic::start(POLL_INTERVAL, move || {
         let children = Request::GetChildren { path: PARENT_PATH.into(), watch: false };
         if let Ok(Response::Children(names)) = client.send_request(children).result {
             let now = Instant::now();
             let names: BTreeSet<String> = names.iter().map(ToString::to_string).collect();
             for name in there.difference(&names) {
-                lock_ignoring_poison(gone).entry(name.clone()).or_insert(now);
+                lock_ignoring_poison(&gone).entry(name.clone()).or_insert(now);
             }
             there = names;
         }
-        client.idle(POLL_INTERVAL);
-    }
+    })
 }

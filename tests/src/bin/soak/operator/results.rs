@@ -49,7 +49,8 @@ mod tests {
 
     #[test]
     fn an_outcome_is_reused_only_for_the_same_steps_and_zookeeper() {
-        let directory = std::env::temp_dir().join(format!("zablab-results-{}", std::process::id()));
+        let temp = zablab_harness::TempDir::new();
+        let directory = temp.path().join("results");
         let file = |sequence: &Sequence, jars: &str| {
             ResultFile::new(&directory, sequence, &ZooKeeper::ClassPath(jars.to_owned()))
         };
@@ -58,6 +59,5 @@ mod tests {
         assert_eq!(file(&generate(1), "3.9").load(), Some(reference));
         assert_eq!(file(&generate(1), "3.8").load(), None);
         assert_eq!(file(&Sequence { seed: 1, ..generate(2) }, "3.9").load(), None);
-        fs::remove_dir_all(directory).expect("directory is removed");
     }
 }

@@ -57,9 +57,8 @@ pub fn run(case: Case, program: &Program, folder: &Path, options: &Options) -> i
     let ids = servers.ids();
     for &id in &ids {
         servers.set_program(id, program.clone());
-        servers.configure(id, &ids)?;
     }
-    servers.inject(Fault::Start, &ids)?;
+    servers.start_ensemble(&ids)?;
     wait_for_leader(&servers)?;
 
     let clients = case.burst.prepare(servers.addresses())?;

@@ -5,13 +5,13 @@ use std::fmt::Write as _;
 use std::io;
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
-use zablab_harness::{Exit, Fault, Servers, ZooKeeper};
+use zablab_harness::{ChildProcess, Exit, Fault, Servers, ZooKeeper};
 
 use super::clocks::Clock;
 use super::disks::{Disk, FILL_DISK, GROWN_LOG_LEN};
 use super::hosts::{self, Hosts};
 use super::name_server::NameServers;
-use super::occupant::Occupant;
+use super::occupant;
 use super::steps::{NameService, Network, Port, Sequence, Step};
 use crate::operator::ledger::{self, Ledger, SESSION_TIMEOUT};
 use crate::operator::steps::Role;
@@ -81,7 +81,7 @@ struct Ensemble<'a> {
     name_servers: NameServers,
     disks: BTreeMap<u16, Disk>,
     clocks: BTreeMap<u16, Clock>,
-    occupants: Vec<Occupant>,
+    occupants: Vec<ChildProcess>,
     ledger: Ledger,
     outcome: Outcome,
     /// The server ids in this episode, in the order of [`Role::ALL`].
@@ -191,7 +191,7 @@ impl Ensemble<'_> {
             Step::NewHost(role) => self.create_host(id(role))?,
             Step::PacketLoss(loss) => self.hosts.begin_loss(loss.with_ids(id))?,
             Step::Occupy(role, port) => {
-                self.occupants.push(Occupant::start(self.hosts.enter(id(role)), port)?);
+                self.occupants.push(occupant::start(self.hosts.enter(id(role)), port)?);
             }
             Step::ReadOnlyDisk(role) => self.disk(id(role)).make_read_only()?,
             Step::Link(role, linked) => self.disk(id(role)).link(linked)?,
