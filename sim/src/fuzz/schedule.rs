@@ -4,9 +4,8 @@ use zablab_core::sorted::SortedMap;
 
 use super::Failure;
 use super::coverage::unexpected_stop;
-use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
-use crate::formats::zlab::run::{Branch, RecordedRun};
+use crate::formats::zlab::run::RecordedRun;
 use crate::frames::step_syntax;
 use crate::runs::saved_run::with_times;
 use crate::script::InitialState;
@@ -122,9 +121,7 @@ impl Schedule {
             }
         }
 
-        let branch = Branch { from: None, moves };
-        let cursor = BranchPosition { branch: 0, position: branch.units() };
-        Ok(with_times(RecordedRun::new(self.given.clone(), vec![branch], cursor, hash.value())))
+        Ok(with_times(RecordedRun::of_moves(self.given.clone(), moves, hash.value())))
     }
 
     /// Returns the client names by client id.

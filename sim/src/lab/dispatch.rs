@@ -229,7 +229,7 @@ fn act(run: &mut InteractiveRun, line: &str, at: Option<MonoTime>) -> Result<Out
         let exact = ExactStep::try_from(step.to_owned());
         return run.take_exact_step(exact.map_err(|error| run_error(error.to_string()))?, at);
     }
-    let action = Action::parse(line).map_err(|error| Problem::from(&error))?;
+    let action = Action::parse(line)?;
     run.perform_action(&action, at)
 }
 
@@ -248,8 +248,7 @@ fn judge(run: &mut InteractiveRun, range: &TaskRange) -> Result<Payload, Problem
 }
 
 fn restrict(run: &mut InteractiveRun, allow: Option<&str>, from: u64) -> Result<Payload, Problem> {
-    let budget = allow.map(FaultBudget::parse).transpose();
-    let budget = budget.map_err(|error| Problem::from(&error))?;
+    let budget = allow.map(FaultBudget::parse).transpose()?;
     let allowances = run.restrict(budget, usize::try_from(from).unwrap_or(usize::MAX))?;
     Ok(Payload::Budget(allowances))
 }

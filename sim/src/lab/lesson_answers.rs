@@ -13,14 +13,14 @@ use crate::simulation::timeline::BranchId;
 
 /// Returns the correct answer to a `predict` line, starting from the current position.
 pub(super) fn answer_question(run: &InteractiveRun, line: &str) -> Result<String, Problem> {
-    let question = parse_predict(line).map_err(|error| Problem::from(&error))?;
+    let question = parse_predict(line)?;
     let reads_events = question.term.reads_events() || question.after.reads_events();
     Ok(run.script_runner(reads_events).answer(&question)?)
 }
 
 /// Evaluates a predicate, such as the goal of a task, at the current position.
 pub(super) fn check_predicate(run: &InteractiveRun, text: &str) -> Result<bool, Problem> {
-    let predicate = parse_predicate(text).map_err(|error| Problem::from(&error))?;
+    let predicate = parse_predicate(text)?;
     Ok(run.script_runner(predicate.reads_events()).eval_context().holds(&predicate))
 }
 
@@ -33,8 +33,7 @@ pub(super) fn judge_task(
     to: usize,
 ) -> Result<Vec<Vec<u64>>, Problem> {
     let predicates = range.predicates.iter().map(|text| parse_predicate(text));
-    let predicates: Vec<_> =
-        predicates.collect::<Result<_, _>>().map_err(|error| Problem::from(&error))?;
+    let predicates: Vec<_> = predicates.collect::<Result<_, _>>()?;
     let clients = run.client_names().iter().map(|(id, name)| (name.clone(), *id)).collect();
     let mut rows: Vec<FlatEvent> = run.initial_events.iter().map(FlatEvent::new).collect();
     let mut marks = SortedMap::from([(range.task.clone(), usize::MAX)]);

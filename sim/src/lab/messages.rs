@@ -365,8 +365,8 @@ impl From<OverBudget> for Problem {
     }
 }
 
-impl From<&ParseError> for Problem {
-    fn from(error: &ParseError) -> Problem {
+impl From<ParseError> for Problem {
+    fn from(error: ParseError) -> Problem {
         Problem {
             kind: ProblemKind::Syntax,
             message: error.to_string(),

@@ -9,26 +9,20 @@ use crate::formats::zlab::{BranchPosition, share_link};
 use crate::frames::sentence::Sentence;
 use crate::runs::rerun;
 use crate::runs::runner::{UncheckedRun, play_unchecked};
-use crate::runs::saved_run::build_recording;
 use crate::script::parsing::parse::parse;
-use crate::script::syntax::ast::{Command, Script};
+use crate::script::syntax::ast::Script;
 use crate::simulation::ids::Host;
 
 /// Opens a run at the initial state of a script.
 pub(super) fn open_script(text: &str) -> Result<(InteractiveRun, Output), Problem> {
-    let script = parse_script(text)?;
-    let given = script.lines.iter().filter_map(|line| match &line.command {
-        Command::Given(given) => Some(given.clone()),
-        _ => None,
-    });
-    let run = new_run(&script, given.collect())?;
+    let run = new_run(&parse(text)?)?;
     let frames = vec![run.initial_frame()];
     Ok((run, Output { frames, more: Payload::Nothing }))
 }
 
 /// Runs a script to its end and opens the result at position 0.
 pub(super) fn script_run_to_end(text: &str) -> Result<(InteractiveRun, Output), Problem> {
-    let script = parse_script(text)?;
+    let script = parse(text)?;
     if let Some(converted) = rerun::convert_script_with_deleted_rule(&script) {
         return play(&converted.script).map(mark_as_rerun);
     }
@@ -44,7 +38,7 @@ fn play(script: &Script) -> Result<(InteractiveRun, Output), Problem> {
         return Err(Problem { line: Some(line), ..run_error(failure.to_string()) });
     }
 
-    let whole = build_recording(script, moves, 0);
+    let whole = RecordedRun::of_moves(script.givens(), moves, 0);
     let (mut run, output) = if exercise::is_defined(&whole.given) {
         exercise::open_script(script, whole)?
     } else {
@@ -57,10 +51,6 @@ fn play(script: &Script) -> Result<(InteractiveRun, Output), Problem> {
     marks.retain(|(_, position)| *position <= length);
     run.marks = Some(marks);
     Ok((run, output))
-}
-
-fn parse_script(text: &str) -> Result<Script, Problem> {
-    parse(text).map_err(|error| Problem::from(&error))
 }
 
 /// Opens a share link at its cursor, with all branches. If `whole` is set, returns every frame up

@@ -28,7 +28,7 @@ pub(crate) struct MarkLine {
 }
 
 pub(super) fn outline(text: &str) -> Result<Payload, Problem> {
-    let script = parse(text).map_err(|error| Problem::from(&error))?;
+    let script = parse(text)?;
     let marks = script.lines.iter().filter_map(|line| match &line.command {
         Command::Mark(name) => Some(MarkLine { name: name.clone(), line: line.number }),
         _ => None,

@@ -8,9 +8,10 @@ use super::beats::Steps;
 use super::interactive_run::InteractiveRun;
 use super::messages::request::{RepeatRequest, SettingChange};
 use super::messages::{Payload, Problem};
+use super::restore::new_run;
 use super::{Lab, export, reruns, resolve_position, run_error};
 use crate::frames::Frame;
-use crate::script::syntax::ast::Given;
+use crate::script::syntax::ast::{Given, Script};
 use crate::simulation::timeline::BranchId;
 use crate::trace_json::{TraceHash, to_text};
 use crate::why::Repetition;
@@ -59,7 +60,7 @@ impl Lab {
             Some(repeat) => repeat,
             None => Box::new(Repeat {
                 repetition: Repetition::new(&given, &changed)?,
-                lab: Lab { run: Some(reruns::run_with(changed)?), ..Lab::new() },
+                lab: Lab { run: Some(new_run(&Script::of_run(&changed, []))?), ..Lab::new() },
                 followed: (0, run.hash_at(branch, 0)),
             }),
         };

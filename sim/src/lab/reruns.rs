@@ -12,7 +12,7 @@ use super::messages::request::RerunForm;
 use super::{Lab, export, resolve_position, restore, run_error};
 use crate::formats::zlab::moves::Move;
 use crate::frames::EndingFrame;
-use crate::script::syntax::ast::{Command, Given, Line, Script};
+use crate::script::syntax::ast::Script;
 use crate::script::{Action, MessageRules};
 use crate::simulation::fault::Fault;
 use crate::simulation::timeline::BranchId;
@@ -116,16 +116,10 @@ pub(super) fn deliver(
         return Ok(OtherRun::new(run, fork, None));
     }
 
-    let mut other = run_with(rerun.given.unwrap_or_else(|| export::given_lines(run)))?;
+    let given = rerun.given.unwrap_or_else(|| export::given_lines(run));
+    let mut other = restore::new_run(&Script::of_run(&given, []))?;
     other.append(&rerun.steps);
     Ok(OtherRun::new(&other, fork, Some(export::share_link(&other)?)))
-}
-
-/// Creates a run with these settings, and without steps.
-pub(super) fn run_with(given: Vec<Given>) -> Result<InteractiveRun, Problem> {
-    let line = |it: &Given| Line { number: 1, command: Command::Given(it.clone()), expected: None };
-    let script = Script { lines: given.iter().map(line).collect() };
-    restore::new_run(&script, given)
 }
 
 impl OtherRun {

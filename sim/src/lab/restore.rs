@@ -7,7 +7,7 @@ use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::RecordedRun;
 use crate::runs::runner::{SchedulingState, ScriptScheduler};
-use crate::script::syntax::ast::{Command, Given, Line, Script};
+use crate::script::syntax::ast::Script;
 use crate::script::{InitialState, MessageRules, STEPS_MAX};
 use crate::simulation::step::Step;
 use crate::simulation::timeline::BranchId;
@@ -21,16 +21,7 @@ pub(super) fn from_recording(
     file: &RecordedRun,
     whole: bool,
 ) -> Result<(InteractiveRun, Output), Problem> {
-    let command = |command| Line { number: 1, command, expected: None };
-    let given = file.given.iter().cloned().map(Command::Given);
-    // Client ids are assigned in order of appearance, so the initial state needs the actions.
-    let moves = file.branches.iter().flat_map(|branch| &branch.moves);
-    let acts = moves.filter_map(|step| match step {
-        Move::Act(act) => Some(Command::Act(act.clone())),
-        Move::Auto(_) | Move::Step(_) => None,
-    });
-    let script = Script { lines: given.chain(acts).map(command).collect() };
-    let mut run = new_run(&script, file.given.clone())?;
+    let mut run = new_run(&Script::of_run(&file.given, file.actions()))?;
     let at = replay_branches(&mut run, file, Vec::new())?;
     let mut frames = vec![run.initial_frame()];
     if whole {
@@ -71,7 +62,7 @@ pub(super) fn replay_branches(
 }
 
 /// Creates a run at position 0.
-pub(super) fn new_run(script: &Script, given: Vec<Given>) -> Result<InteractiveRun, Problem> {
+pub(super) fn new_run(script: &Script) -> Result<InteractiveRun, Problem> {
     let start = InitialState::new(script).map_err(|(line, error)| Problem {
         kind: ProblemKind::Syntax,
         message: error.to_string(),
@@ -83,7 +74,7 @@ pub(super) fn new_run(script: &Script, given: Vec<Given>) -> Result<InteractiveR
         World::new(start.given, start.bugs).map_err(|error| run_error(error.to_string()))?;
     let new_run = world.drain_events();
     let driver = SchedulingState { scheduler: picker, rules: MessageRules::default() };
-    Ok(InteractiveRun::new(given, world, new_run, start.clients, driver))
+    Ok(InteractiveRun::new(script.givens(), world, new_run, start.clients, driver))
 }
 
 /// Replays `moves` from the current position, where the branch forks. Returns that position

@@ -53,7 +53,7 @@ struct Comments {
 
 impl Comments {
     fn read(text: &str) -> Result<Comments, Problem> {
-        let script = parse_syntax(text).map_err(|error| Problem::from(&error))?;
+        let script = parse_syntax(text)?;
         let lines = split_lines(text);
         let mut comments = Comments::default();
         // The index of the first line after the previous command and its output.

@@ -4,14 +4,12 @@
 
 use super::rerun::player::{Player, Visit, walk};
 use super::runner::{CompletedRun, ScriptRunner};
-use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::{Branch, RecordedRun};
 use crate::runs::rerun;
 use crate::script::execution::execute_action::execute_action;
 use crate::script::execution::failure::Failure;
-use crate::script::execution::initial_state::InitialState;
-use crate::script::syntax::ast::{Command, Line, Script};
+use crate::script::syntax::ast::Script;
 use crate::simulation::step::Step;
 use crate::trace_json::TraceHash;
 
@@ -26,18 +24,7 @@ pub struct Replay {
 
 /// Records a finished script as a single branch with the cursor at its end.
 pub fn record(script: &Script, played: &CompletedRun) -> RecordedRun {
-    build_recording(script, played.moves.clone(), hash(played).value())
-}
-
-/// Builds a single-branch recording from a script's `given` lines, its moves and a trace hash.
-pub(crate) fn build_recording(script: &Script, moves: Vec<Move>, hash: u64) -> RecordedRun {
-    let given = script.lines.iter().filter_map(|line| match &line.command {
-        Command::Given(given) => Some(given.clone()),
-        _ => None,
-    });
-    let branch = Branch { from: None, moves };
-    let cursor = BranchPosition { branch: 0, position: branch.units() };
-    RecordedRun::new(given.collect(), vec![branch], cursor, hash)
+    RecordedRun::of_moves(script.givens(), played.moves.clone(), hash(played).value())
 }
 
 /// Replays a recorded run up to its cursor. Steps that are not enabled are skipped. A run that
@@ -60,17 +47,9 @@ pub fn open(run: &RecordedRun) -> Result<Replay, Failure> {
 
 fn replay(run: &RecordedRun) -> Result<Replay, Failure> {
     let moves = moves_to_cursor(run);
-    let command = |command| Line { number: 1, command, expected: None };
-    let given = run.given.iter().cloned().map(Command::Given);
-    // Client ids are assigned in order of appearance, so the initial state needs the actions.
-    let acts = moves.iter().filter_map(|step| match step {
-        Move::Act(action) => Some(Command::Act(action.clone())),
-        Move::Auto(_) | Move::Step(_) => None,
-    });
-    let script = Script { lines: given.chain(acts).map(command).collect() };
+    let script = Script::of_run(&run.given, moves.iter().filter_map(Move::action));
 
-    let start = InitialState::new(&script).map_err(|(_, error)| Failure::from(error))?;
-    let mut runner = ScriptRunner::new(start, &script)?;
+    let mut runner = ScriptRunner::for_script(&script).map_err(|(_, failure)| failure)?;
     for step in &moves {
         match step {
             Move::Auto(steps) => (0..*steps).try_for_each(|_| runner.take_scheduled_step())?,

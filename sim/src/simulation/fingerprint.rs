@@ -55,22 +55,7 @@ impl Hasher for Fnv {
         self.write_u64(n as u64);
     }
 
-    fn write_i16(&mut self, n: i16) {
-        self.write_u16(n as u16);
-    }
-
-    fn write_i32(&mut self, n: i32) {
-        self.write_u32(n as u32);
-    }
-
-    fn write_i64(&mut self, n: i64) {
-        self.write_u64(n as u64);
-    }
-
-    fn write_i128(&mut self, n: i128) {
-        self.write_u128(n as u128);
-    }
-
+    // The other signed integers are forwarded to their unsigned types by default.
     fn write_isize(&mut self, n: isize) {
         self.write_u64(n as u64);
     }

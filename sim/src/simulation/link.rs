@@ -282,6 +282,13 @@ impl Net {
         self.links.iter().map(|(id, link)| (*id, link))
     }
 
+    /// Iterates over both directions of each connection in [`Net::links`].
+    pub fn half_connections(&self) -> impl Iterator<Item = (HalfConnectionId, &Link)> {
+        self.links().flat_map(|(id, link)| {
+            [Side::Opener, Side::Acceptor].map(|to| (HalfConnectionId { link: id, to }, link))
+        })
+    }
+
     /// Returns a connection by id.
     pub fn link(&self, id: LinkId) -> Option<&Link> {
         self.links.get(&id)

@@ -69,15 +69,11 @@ mod tests {
     use crate::formats::zlab::run::{Branch, BranchPosition};
     use crate::formats::zlab::share_link::{from_link, to_link};
     use crate::script::parsing::parse::{parse_action, parse_syntax};
-    use crate::script::syntax::ast::{Command, Given};
+    use crate::script::syntax::ast::Given;
     use crate::simulation::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
 
     fn example() -> RecordedRun {
-        let given = parse_syntax("given servers 5\ngiven seed 7\n").expect("valid script text");
-        let given = given.lines.into_iter().filter_map(|line| match line.command {
-            Command::Given(given) => Some(given),
-            _ => None,
-        });
+        let script = parse_syntax("given servers 5\ngiven seed 7\n").expect("valid script text");
         let lane = HalfConnectionId { link: LinkId(12), to: Side::Opener };
         let action = |line| Move::Act(parse_action(line).expect("valid script text"));
         let steps = [
@@ -100,7 +96,7 @@ mod tests {
         let second = Branch { from, moves: vec![action("c: create \"/猫 #\" \"\\n\"")] };
         RecordedRun {
             core: "0.1.0".into(),
-            given: given.collect(),
+            given: script.givens(),
             branches: vec![first, second],
             cursor: BranchPosition { branch: 1, position: 1 },
             select: Some("server 1".into()),

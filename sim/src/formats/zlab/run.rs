@@ -5,7 +5,7 @@ use zablab_core::types::MonoTime;
 
 use super::moves::Move;
 use super::story::Story;
-use crate::script::syntax::ast::Given;
+use crate::script::syntax::ast::{Action, Given};
 
 /// A recorded run that can be replayed.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -56,6 +56,18 @@ impl RecordedRun {
             names: RunNames::default(),
             times: Vec::new(),
         }
+    }
+
+    /// Creates a run of one branch, with the cursor at its end.
+    pub(crate) fn of_moves(given: Vec<Given>, moves: Vec<Move>, hash: u64) -> RecordedRun {
+        let branch = Branch { from: None, moves };
+        let cursor = BranchPosition { branch: 0, position: branch.units() };
+        RecordedRun::new(given, vec![branch], cursor, hash)
+    }
+
+    /// Returns the actions of all branches.
+    pub(crate) fn actions(&self) -> impl Iterator<Item = Action> {
+        self.branches.iter().flat_map(|branch| &branch.moves).filter_map(Move::action)
     }
 
     /// Returns the places whose times a conversion needs, in ascending order: those of the actions,

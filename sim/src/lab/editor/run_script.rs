@@ -9,7 +9,7 @@ use crate::lab::interactive_run::InteractiveRun;
 use crate::lab::messages::Problem;
 use crate::runs::runner::{LineOutcome, dry_run};
 use crate::script::parsing::parse::parse_syntax;
-use crate::script::syntax::ast::{Command, Given, ServerSelector};
+use crate::script::syntax::ast::{Given, ServerSelector};
 use crate::script::{Action, STEPS_MAX, print_preamble};
 use crate::simulation::step::Step;
 use crate::simulation::timeline::BranchId;
@@ -108,13 +108,9 @@ fn split_source(
     steps: &[(&Step, bool)],
 ) -> Option<SplitSource> {
     let script = parse_syntax(source).ok()?;
-    let givens = script.lines.iter().filter_map(|line| match &line.command {
-        Command::Given(given) => Some(given),
-        _ => None,
-    });
     // A link names the clients even if its script did not, and an open run omits its exercise.
     let is_compared = |given: &&Given| !matches!(given, Given::Clients(_) | Given::Exercise(_));
-    if !givens.filter(is_compared).eq(run.given.iter().filter(is_compared)) {
+    if !script.givens().iter().filter(is_compared).eq(run.given.iter().filter(is_compared)) {
         return None;
     }
 

@@ -38,8 +38,7 @@ pub(super) fn is_defined(given: &[Given]) -> bool {
 /// Returns the exercise that `settings` define at the current position. The run is unchanged.
 pub(super) fn create(run: &InteractiveRun, settings: &[String]) -> Result<Payload, Problem> {
     let lines: String = settings.iter().map(|setting| format!("given {setting}\n")).collect();
-    let script = parse_syntax(&format!("{}\n{lines}", Version::One.header()))
-        .map_err(|error| Problem::from(&error))?;
+    let script = parse_syntax(&format!("{}\n{lines}", Version::One.header()))?;
 
     let mut file = export::current_branch(run)?;
     file.given.retain(|given| !matches!(given, Given::Exercise(_)));

@@ -16,7 +16,7 @@ use crate::frames::beats::{LineFrame, LineLog, action_kind};
 use crate::frames::sentence::Statement;
 use crate::frames::{ClientFateFrame, EndingFrame, merge_compound_actions};
 use crate::runs::runner::play_unchecked;
-use crate::runs::saved_run::{build_recording, moves_to_cursor};
+use crate::runs::saved_run::moves_to_cursor;
 use crate::script::syntax::ast::Script;
 use crate::why::observe;
 pub use names::Names;
@@ -71,7 +71,8 @@ impl Transcript {
     /// # Errors
     /// Fails if the initial state is invalid.
     pub fn from_script(script: &Script) -> Result<Transcript, Problem> {
-        Transcript::from_run(&build_recording(script, play_unchecked(script).moves, 0))
+        let moves = play_unchecked(script).moves;
+        Transcript::from_run(&RecordedRun::of_moves(script.givens(), moves, 0))
     }
 
     /// Replays a stored run up to its cursor.

@@ -19,11 +19,10 @@ use zablab_core::config::Revision;
 
 use self::corrections::{CorrectionDetector, is_uncorrected};
 use self::deleted_rules::Evidence;
-use self::player::{Player, Visit, actions, walk};
+use self::player::{Player, Visit, walk};
 use self::retime::retime;
-use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
-use crate::formats::zlab::run::{Branch, RecordedRun};
+use crate::formats::zlab::run::RecordedRun;
 use crate::runs::runner::{CompletedRun, LenientRun, play_leniently};
 use crate::script::syntax::ast::{Command, Given, Line, Script};
 use crate::script::{Action, Failure};
@@ -48,7 +47,7 @@ pub struct ConvertedScript {
 /// depends on a deleted rule or on corrected behavior. Returns `None` for any other run, including
 /// an invalid one.
 pub fn convert_run(run: &RecordedRun) -> Option<RecordedRun> {
-    let may_use_deleted_rule = may_depend_on_deleted_rule(&run.given, actions(run));
+    let may_use_deleted_rule = may_depend_on_deleted_rule(&run.given, run.actions());
     if !may_use_deleted_rule && !has_current_rules(&run.given) {
         return None;
     }
@@ -68,7 +67,7 @@ pub(crate) fn may_convert_despite_hash(run: &RecordedRun) -> bool {
     let is_older = is_uncorrected(&run.core)
         || corrections_since_0_3::is_uncorrected(&run.core)
         || corrections_since_0_5::is_uncorrected(&run.core);
-    may_depend_on_deleted_rule(&run.given, actions(run))
+    may_depend_on_deleted_rule(&run.given, run.actions())
         || has_current_rules(&run.given) && is_older && has_unhashed_moves(run)
 }
 
@@ -116,7 +115,7 @@ pub fn convert_script(script: &Script) -> Option<ConvertedScript> {
 /// Plays a script to its end, if a line fails after the run has met corrected behavior. A script
 /// has neither a hash nor a version, so only such a failure suggests that it is an older one.
 pub(crate) fn convert_script_with_correction(script: &Script) -> Option<ConvertedScript> {
-    if !has_current_rules(&given_lines(script)) {
+    if !has_current_rules(&script.givens()) {
         return None;
     }
 
@@ -127,7 +126,7 @@ pub(crate) fn convert_script_with_correction(script: &Script) -> Option<Converte
     let lines = rerun.script.lines.iter().filter(|line| line.number <= *first_failure);
     let beginning = Script { lines: lines.cloned().collect() };
     let moves = play_leniently(&beginning).ok()?.played.moves;
-    if examine_moves(given_lines(script), moves)?.corrected.up_to_cursor != Evidence::Certain {
+    if examine_moves(script.givens(), moves)?.corrected.up_to_cursor != Evidence::Certain {
         return None;
     }
 
@@ -137,7 +136,7 @@ pub(crate) fn convert_script_with_correction(script: &Script) -> Option<Converte
 
 /// Reruns a script on the current revision, if it depends on a deleted rule.
 pub(crate) fn convert_script_with_deleted_rule(script: &Script) -> Option<ConvertedScript> {
-    let given = given_lines(script);
+    let given = script.givens();
     let mut actions = Vec::new();
     let mut has_checks = false;
     for line in &script.lines {
@@ -178,19 +177,11 @@ pub(crate) fn convert_script_with_deleted_rule(script: &Script) -> Option<Conver
     Some(ConvertedScript { script, played, failures })
 }
 
-fn given_lines(script: &Script) -> Vec<Given> {
-    let given = script.lines.iter().filter_map(|line| match &line.command {
-        Command::Given(given) => Some(given.clone()),
-        _ => None,
-    });
-    given.collect()
-}
-
 /// Returns whether the simulated branches of a recording may depend on a deleted rule or on
 /// corrected behavior. They have been replayed into `timeline`.
 pub(crate) fn has_affected_branches(run: &RecordedRun, timeline: &Timeline) -> bool {
     let revision = timeline.origin().revision();
-    if may_depend_on_deleted_rule(&[Given::Revision(revision)], actions(run)) {
+    if may_depend_on_deleted_rule(&[Given::Revision(revision)], run.actions()) {
         return true;
     }
 
@@ -275,10 +266,7 @@ impl Places {
 
 /// Examines the moves of a script.
 fn examine_moves(given: Vec<Given>, moves: Vec<Move>) -> Option<Findings> {
-    let branch = Branch { from: None, moves };
-    let cursor = BranchPosition { branch: 0, position: branch.units() };
-    let run = RecordedRun::new(given, vec![branch], cursor, 0);
-    examine(&run).ok()
+    examine(&RecordedRun::of_moves(given, moves, 0)).ok()
 }
 
 fn examine(run: &RecordedRun) -> Result<Findings, Failure> {

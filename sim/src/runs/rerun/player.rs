@@ -10,10 +10,10 @@ use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::RecordedRun;
 use crate::runs::runner::ScriptScheduler;
-use crate::script::syntax::ast::{Command, Given, Line, Script};
+use crate::script::syntax::ast::{Given, Script};
 use crate::script::{
-    Action, ActionTarget, Failure, InitialState, MessageRules, ScratchRun, StepObserver,
-    check_run_limits, execute_if_possible,
+    ActionTarget, Failure, InitialState, MessageRules, ScratchRun, StepObserver, check_run_limits,
+    execute_if_possible,
 };
 use crate::simulation::step::Step;
 use crate::simulation::trace::TraceEvent;
@@ -47,11 +47,8 @@ pub(in crate::runs) struct Replay {
 impl Player {
     /// Creates the initial state of `run` with the settings `given`.
     pub(in crate::runs) fn new(given: &[Given], run: &RecordedRun) -> Result<Player, Failure> {
-        // Client ids are assigned in order of appearance, so the initial state needs the actions.
-        let commands = given.iter().cloned().map(Command::Given);
-        let commands = commands.chain(actions(run).map(Command::from));
-        let lines = commands.map(|command| Line { number: 1, command, expected: None }).collect();
-        let start = InitialState::new(&Script { lines }).map_err(|(_, error)| error)?;
+        let script = Script::of_run(given, run.actions());
+        let start = InitialState::new(&script).map_err(|(_, error)| error)?;
 
         let scheduler = ScriptScheduler::new(start.chooser, start.given.seed);
         let mut world = World::new(start.given, start.bugs)?;
@@ -110,11 +107,6 @@ impl StepObserver for Replay {
         self.evidence = self.evidence.max(self.joiners.observe(world, events));
         self.hash = self.hash.with_events(events);
     }
-}
-
-/// Returns the actions of all branches.
-pub(super) fn actions(run: &RecordedRun) -> impl Iterator<Item = Action> {
-    run.branches.iter().flat_map(|branch| &branch.moves).filter_map(Move::action)
 }
 
 /// The next thing on a branch.

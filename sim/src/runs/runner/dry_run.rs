@@ -3,7 +3,6 @@
 use super::ScriptRunner;
 use crate::script::execution::failure::Failure;
 use crate::script::execution::warnings::Warning;
-use crate::script::initial_state::InitialState;
 use crate::script::syntax::ast::{Command, Script};
 use crate::simulation::step::Step;
 
@@ -33,10 +32,8 @@ pub(crate) struct LineOutcome {
 
 /// Runs a script. After `steps_max` steps, it fails with [`Failure::TooLong`].
 pub(crate) fn dry_run(script: &Script, steps_max: u64) -> ScriptOutcome {
-    let start = InitialState::new(script).map_err(|(line, error)| (line, error.into()));
     let mut outcome = ScriptOutcome::default();
-    let runner = start.and_then(|start| ScriptRunner::new(start, script).map_err(|it| (1, it)));
-    let mut runner = match runner {
+    let mut runner = match ScriptRunner::for_script(script) {
         Ok(runner) => runner,
         Err(failure) => return ScriptOutcome { failure: Some(failure), ..outcome },
     };

@@ -5,7 +5,6 @@ use crate::formats::zlab::moves::Move;
 use crate::runs::runner::CompletedRun;
 use crate::script::execution::execute_action::execute_if_possible;
 use crate::script::execution::failure::Failure;
-use crate::script::initial_state::InitialState;
 use crate::script::syntax::ast::{Command, Line, Script};
 
 /// The result of [`play_leniently`].
@@ -23,8 +22,7 @@ pub(crate) struct LenientRun {
 /// # Errors
 /// Fails if the script is invalid on any protocol, or exceeds a limit.
 pub(crate) fn play_leniently(script: &Script) -> Result<LenientRun, Failure> {
-    let start = InitialState::new(script).map_err(|(_, error)| error)?;
-    let mut runner = ScriptRunner::new(start, script)?;
+    let mut runner = ScriptRunner::for_script(script).map_err(|(_, failure)| failure)?;
 
     let mut lines = Vec::new();
     let mut failures = Vec::new();

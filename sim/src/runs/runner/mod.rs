@@ -118,10 +118,8 @@ fn play_with(
     warnings: &mut Vec<Warning>,
 ) -> Result<CompletedRun, Box<RunError>> {
     let at = |line, failure, events| Box::new(RunError { line, failure, events });
-    let start =
-        InitialState::new(script).map_err(|(line, error)| at(line, error.into(), Vec::new()))?;
     let mut runner =
-        ScriptRunner::new(start, script).map_err(|failure| at(1, failure, Vec::new()))?;
+        ScriptRunner::for_script(script).map_err(|(line, it)| at(line, it, Vec::new()))?;
     runner.fingerprint = fingerprint;
     runner.record_fingerprint();
 
@@ -292,6 +290,12 @@ impl ActionTarget for ScriptRunner {
 }
 
 impl ScriptRunner {
+    /// Creates a runner in the initial state of `script`. An error comes with its line number.
+    pub(crate) fn for_script(script: &Script) -> Result<ScriptRunner, (u32, Failure)> {
+        let start = InitialState::new(script).map_err(|(line, error)| (line, error.into()))?;
+        ScriptRunner::new(start, script).map_err(|failure| (1, failure))
+    }
+
     /// Creates a runner that can evaluate the predicates of `script`.
     pub(crate) fn new(start: InitialState, script: &Script) -> Result<ScriptRunner, Failure> {
         let seed = start.given.seed;

@@ -3,7 +3,6 @@
 use super::ScriptRunner;
 use crate::formats::zlab::moves::Move;
 use crate::script::execution::failure::Failure;
-use crate::script::initial_state::InitialState;
 use crate::script::syntax::ast::{Command, Script};
 
 /// The name of a `mark` line, and the number of steps before that line.
@@ -21,9 +20,7 @@ pub(crate) struct UncheckedRun {
 
 /// Runs a script up to its end, or to the first command that cannot be executed.
 pub(crate) fn play_unchecked(script: &Script) -> UncheckedRun {
-    let start = InitialState::new(script).map_err(|(line, error)| (line, error.into()));
-    let runner = start.and_then(|start| ScriptRunner::new(start, script).map_err(|it| (1, it)));
-    let mut runner = match runner {
+    let mut runner = match ScriptRunner::for_script(script) {
         Ok(runner) => runner,
         Err(failure) => return UncheckedRun { failure: Some(failure), ..UncheckedRun::default() },
     };

@@ -9,7 +9,7 @@ use zablab_core::sorted::SortedMap;
 use zablab_core::types::ServerId;
 
 use super::failure::{Failure, check_run_limits};
-use super::message_rules::{MessageRules, Rule, half_connections};
+use super::message_rules::{MessageRules, Rule};
 use super::predicate::resolve_server_set;
 use crate::script::SESSION_TIMEOUT_MS;
 use crate::script::syntax::actions::{Action, ActionEffect, MessageOp};
@@ -309,7 +309,7 @@ impl Executor<'_> {
     }
 
     fn release(&mut self, those: impl Fn(Host, Host) -> bool) {
-        let held = half_connections(self.target.world()).filter(|(lane, link)| {
+        let held = self.target.world().net().half_connections().filter(|(lane, link)| {
             let direction = (link.end(lane.to.other()).host, link.end(lane.to).host);
             link.has_held_messages(lane.to) && those(direction.0, direction.1)
         });

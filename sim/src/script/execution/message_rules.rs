@@ -120,7 +120,7 @@ impl Rule {
     /// Returns all matching datagrams in flight, and the first matching message of each connection.
     /// Later messages on a connection are blocked by the first one.
     pub(super) fn all_in_flight(&self, world: &World) -> Vec<(HalfConnectionId, u64)> {
-        let meant = half_connections(world).flat_map(|(lane, link)| {
+        let meant = world.net().half_connections().flat_map(|(lane, link)| {
             let items =
                 link.in_flight(lane.to).filter(move |item| self.matches(link, lane.to, item));
             let most = if link.datagrams { usize::MAX } else { 1 };
@@ -134,18 +134,11 @@ impl Rule {
         &'a self,
         world: &'a World,
     ) -> impl Iterator<Item = (HalfConnectionId, u64)> + 'a {
-        half_connections(world).filter_map(|(lane, link)| {
+        world.net().half_connections().filter_map(|(lane, link)| {
             let item = link.in_flight(lane.to).find(|item| self.matches(link, lane.to, item))?;
             Some((lane, item.seq))
         })
     }
-}
-
-/// Returns both directions of every connection.
-pub(super) fn half_connections(world: &World) -> impl Iterator<Item = (HalfConnectionId, &Link)> {
-    world.net().links().flat_map(|(id, link)| {
-        [Side::Opener, Side::Acceptor].map(|to| (HalfConnectionId { link: id, to }, link))
-    })
 }
 
 /// Returns the kind of a message on a connection. [`MessageKind::Any`] if rules cannot name it.

@@ -26,6 +26,24 @@ pub struct Script {
 }
 
 impl Script {
+    /// Returns a script for the initial state of a stored run. Client ids are assigned in order of
+    /// appearance, so that state depends on the actions.
+    pub(crate) fn of_run(given: &[Given], actions: impl IntoIterator<Item = Action>) -> Script {
+        let given = given.iter().cloned().map(Command::Given);
+        let commands = given.chain(actions.into_iter().map(Command::Act));
+        let line = |command| Line { number: 1, command, expected: None };
+        Script { lines: commands.map(line).collect() }
+    }
+
+    /// Returns the settings of the `given` lines.
+    pub(crate) fn givens(&self) -> Vec<Given> {
+        let givens = self.lines.iter().filter_map(|line| match &line.command {
+            Command::Given(given) => Some(given.clone()),
+            _ => None,
+        });
+        givens.collect()
+    }
+
     /// Returns the protocol revision that the script names, if any. The last `given` line counts.
     pub fn revision(&self) -> Option<Revision> {
         self.lines.iter().rev().find_map(|line| match line.command {

@@ -21,11 +21,14 @@ use crate::simulation::trace::EventKind;
 impl World {
     /// Performs a client operation.
     pub(super) fn run_client_op(&mut self, id: ClientId, op: &Arc<ClientOp>) {
-        let host = Host::Client(id);
+        // A request has an event of its own, `ClientCalled`.
+        if !matches!(**op, ClientOp::Request(_)) {
+            self.record(Some(Host::Client(id)), EventKind::ClientActed { op: Arc::clone(op) });
+        }
+
         match &**op {
             ClientOp::Request(request) => self.call(id, request),
             ClientOp::Recipe(ask) => {
-                self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });
                 let now = self.now;
                 if let Some(client) =
                     self.clients.get_mut(&id).filter(|client| client.recipes.is_some())
@@ -35,29 +38,13 @@ impl World {
                 self.with_recipes(id, |recipes| recipes.execute(now, ask));
             }
             ClientOp::Connect { servers, timeout_ms, read_only } => {
-                self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });
                 self.connect(id, servers, (*timeout_ms, *read_only));
             }
-            ClientOp::Cli(line) => {
-                self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });
-                self.enter_console_line(id, line);
-            }
-            ClientOp::OnReconnect(added) => {
-                self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });
-                self.clients.entry(id).or_default().add_trait(*added);
-            }
-            ClientOp::Disconnect => {
-                self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });
-                self.disconnect_client(id);
-            }
-            ClientOp::MoveTo(sid) => {
-                self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });
-                self.move_client(id, *sid);
-            }
-            ClientOp::Close => {
-                self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });
-                self.client_input(id, Input::Close);
-            }
+            ClientOp::Cli(line) => self.enter_console_line(id, line),
+            ClientOp::OnReconnect(added) => self.clients.entry(id).or_default().add_trait(*added),
+            ClientOp::Disconnect => self.disconnect_client(id),
+            ClientOp::MoveTo(sid) => self.move_client(id, *sid),
+            ClientOp::Close => self.client_input(id, Input::Close),
         }
     }
 
