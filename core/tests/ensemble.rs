@@ -123,6 +123,14 @@ impl Server {
         (server, conn)
     }
 
+    /// Returns an established leader, and its connections to servers 1 and 2.
+    fn with_both_followers() -> (Server, [ConnId; 2]) {
+        let (mut server, two) = Server::established();
+        let one = server.sync_learner(1);
+        server.packet(one, PacketKind::Ack, BEGIN, None);
+        (server, [one, two])
+    }
+
     /// Connects an up-to-date learner and runs the handshake up to NEWLEADER.
     fn sync_learner(&mut self, learner: i64) -> ConnId {
         let conn = self.accept(PortKind::Quorum);
@@ -151,8 +159,7 @@ impl Server {
 
     fn connected_to_leader_with(recovered: Recovered) -> (Server, ConnId) {
         let (mut server, _) = Server::start_on(recovered, ZOO_CFG, 1);
-        let conn = server.accept(PortKind::Election);
-        server.bytes(conn, initial_message(3, "three"));
+        let conn = server.accept_voter(3, "three");
         let effects = server.elect(conn);
         let [(conn, "three")] = dialed(&effects, PortKind::Quorum)[..] else {
             panic!("should connect to server 3: {effects:?}");
@@ -174,6 +181,18 @@ impl Server {
         assert_eq!(kinds(&sent, conn), [PacketKind::AckEpoch]);
         server.packet(conn, PacketKind::Diff, OLD_2, None);
         (server, conn)
+    }
+
+    fn serving_follower() -> (Server, ConnId) {
+        let (mut server, conn) = Server::synchronizing();
+        server.finish_sync(conn);
+        (server, conn)
+    }
+
+    fn finish_sync(&mut self, conn: ConnId) {
+        self.packet(conn, PacketKind::NewLeader, BEGIN, None);
+        self.packet(conn, PacketKind::UpToDate, QuorumPacket::NO_ZXID, None);
+        assert!(self.endpoint.is_serving(), "{:?}", self.events);
     }
 
     /// Sends a PROPOSAL from the leader.
@@ -252,6 +271,18 @@ impl Server {
         self.last_conn_id += 1;
         let conn = ConnId(self.last_conn_id);
         self.open_connection(conn, port);
+        conn
+    }
+
+    fn accept_voter(&mut self, sid: i64, host: &str) -> ConnId {
+        let conn = self.accept(PortKind::Election);
+        self.bytes(conn, initial_message(sid, host));
+        conn
+    }
+
+    fn accept_follower(&mut self, sid: i64) -> ConnId {
+        let conn = self.accept(PortKind::Quorum);
+        self.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(sid));
         conn
     }
 
@@ -370,8 +401,7 @@ fn second_connection_with_the_same_id_is_admitted_at_once() {
 fn delayed_ack_epoch_does_not_discard_the_acks_of_a_newer_connection() {
     for is_ack_in_flight in [false, true] {
         let (mut server, _) = Server::established();
-        let old = server.accept(PortKind::Quorum);
-        server.packet(old, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(1));
+        let old = server.accept_follower(1);
         let new = server.sync_learner(1);
         server.packet(new, PacketKind::Ack, BEGIN, None);
         server.disk_stalled = true;
@@ -544,9 +574,7 @@ fn configured_observer_cannot_vote_by_sending_followerinfo() {
 
 #[test]
 fn cut_off_follower_answers_its_clients_until_sync_limit() {
-    let (mut server, leader) = Server::synchronizing();
-    server.packet(leader, PacketKind::NewLeader, BEGIN, None);
-    server.packet(leader, PacketKind::UpToDate, QuorumPacket::NO_ZXID, None);
+    let (mut server, leader) = Server::serving_follower();
     let sent = packets(&server.connect_client(), leader);
     let client = ConnId(server.last_conn_id);
     let asked = sent[0].data.as_ref().and_then(|data| data.first_chunk::<8>());
@@ -624,8 +652,7 @@ fn learner_skips_error_with_repeated_zxid() {
             closed_connections(&server.packet(conn, PacketKind::Commit, OLD_1, None)).is_empty()
         );
     }
-    server.packet(conn, PacketKind::NewLeader, BEGIN, None);
-    server.packet(conn, PacketKind::UpToDate, QuorumPacket::NO_ZXID, None);
+    server.finish_sync(conn);
     assert_eq!(kinds(&server.propose(conn, FIRST), conn), [PacketKind::Ack]);
     assert_eq!(kinds(&error(&mut server, FIRST), conn), [PacketKind::Ack]);
     for _ in 0..2 {

@@ -9,9 +9,7 @@ use super::*;
 /// Returns a follower, its connection to the leader, and the zxids that the leader may commit next.
 /// Each of those opens the session of a client whose next request is already waiting.
 fn follower_with_waiting_clients(clients: u32) -> (Server, ConnId, Vec<Zxid>) {
-    let (mut server, leader) = Server::synchronizing();
-    server.packet(leader, PacketKind::NewLeader, BEGIN, None);
-    server.packet(leader, PacketKind::UpToDate, QuorumPacket::NO_ZXID, None);
+    let (mut server, leader) = Server::serving_follower();
     let zxids: Vec<Zxid> = (1..=clients).map(|counter| Zxid::new(Epoch(1), counter)).collect();
     for zxid in &zxids {
         let sent = packets(&server.connect_client(), leader);

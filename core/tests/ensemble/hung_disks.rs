@@ -43,8 +43,7 @@ impl Server {
         for (sid, host, state) in
             [(2, "two", PeerState::Following), (3, "three", PeerState::Leading)]
         {
-            let conn = server.accept(PortKind::Election);
-            server.bytes(conn, initial_message(sid, host));
+            let conn = server.accept_voter(sid, host);
             effects = server.bytes(conn, Notification::new(state, vote, Bytes::new()).encode());
         }
 
@@ -54,25 +53,14 @@ impl Server {
         server.open_connection(conn, PortKind::Quorum);
         server.begin_epoch(conn);
         server.packet(conn, PacketKind::Diff, Zxid::ZERO, None);
-        server.packet(conn, PacketKind::NewLeader, BEGIN, None);
-        server.packet(conn, PacketKind::UpToDate, QuorumPacket::NO_ZXID, None);
-        (server, conn)
-    }
-
-    /// Returns server 1 as a follower in the broadcast phase, and its connection to the leader.
-    fn serving_follower() -> (Server, ConnId) {
-        let (mut server, conn) = Server::synchronizing();
-        server.packet(conn, PacketKind::NewLeader, BEGIN, None);
-        server.packet(conn, PacketKind::UpToDate, QuorumPacket::NO_ZXID, None);
+        server.finish_sync(conn);
         (server, conn)
     }
 }
 
 #[test]
 fn a_leader_steps_down_when_a_commit_stays_unapplied_for_sync_limit() {
-    let (mut server, two) = Server::established();
-    let one = server.sync_learner(1);
-    server.packet(one, PacketKind::Ack, BEGIN, None);
+    let (mut server, [one, two]) = Server::with_both_followers();
     server.disk_stalled = true;
     server.connect_client();
     for _ in 0..SYNC_LIMIT_MS / 1000 {
@@ -91,9 +79,7 @@ fn a_leader_steps_down_when_a_commit_stays_unapplied_for_sync_limit() {
 /// A reconfiguration syncs several files in one batch.
 #[test]
 fn extra_syncs_count_toward_neither_limit() {
-    let (mut server, two) = Server::established();
-    let one = server.sync_learner(1);
-    server.packet(one, PacketKind::Ack, BEGIN, None);
+    let (mut server, [one, two]) = Server::with_both_followers();
     server.disk_stalled = true;
     server.connect_client_for(40_000);
     let durable = WriteSeq(server.written.expect("the session is written").0 - 1);
@@ -218,9 +204,7 @@ fn only_committed_transactions_count_toward_the_memory_limit() {
 /// A commit that just misses a sync of 7 s waits for two, which is longer than syncLimit.
 #[test]
 fn a_leader_with_a_slow_disk_keeps_leading() {
-    let (mut server, two) = Server::established();
-    let one = server.sync_learner(1);
-    server.packet(one, PacketKind::Ack, BEGIN, None);
+    let (mut server, [one, two]) = Server::with_both_followers();
     server.disk_stalled = true;
     let mut syncing = None;
     for second in 0..30 {
@@ -258,8 +242,7 @@ fn a_joining_follower_blames_the_server_that_was_late() {
 fn a_new_leader_does_not_blame_its_followers_for_its_own_disk() {
     let mut server = Server::leading();
     server.disk_stalled = true;
-    let conn = server.accept(PortKind::Quorum);
-    server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(2));
+    server.accept_follower(2);
     for _ in 0..INIT_LIMIT_MS / 1000 {
         server.wait_ms(1000);
     }

@@ -36,8 +36,7 @@ fn slow_snapshot_transfer_does_not_time_out() {
         !keeps_connection(&mut server, follower, conn, |_| {}),
         "a stalled learner should be dropped"
     );
-    let conn = server.accept(PortKind::Quorum);
-    server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(1));
+    let conn = server.accept_follower(1);
     server.ack_epoch_at(conn, QuorumPacket::NO_ZXID);
     let read =
         |server: &mut Server| _ = server.handle_input(Input::SnapshotSent { conn, whole: false });
@@ -64,8 +63,7 @@ fn large_diff_is_sent_in_batches_before_new_proposals() {
     let last = Zxid::new(Epoch(0), 20);
     let zoo_cfg = format!("{ZOO_CFG}commitLogCount=1\nsnapshotSizeFactor=10\n");
     let mut server = Server::leading_on(long.recovered(), &zoo_cfg);
-    let follower = server.accept(PortKind::Quorum);
-    server.packet(follower, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(2));
+    let follower = server.accept_follower(2);
     server.ack_epoch_at(follower, last);
     server.packet(follower, PacketKind::Ack, BEGIN, None);
 

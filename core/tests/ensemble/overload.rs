@@ -19,9 +19,7 @@ struct Import {
 
 impl Import {
     fn begin() -> Import {
-        let (mut leader, two) = Server::established();
-        let one = leader.sync_learner(1);
-        leader.packet(one, PacketKind::Ack, BEGIN, None);
+        let (mut leader, [one, two]) = Server::with_both_followers();
         leader.disk_stalled = true;
         let mut import = Import {
             leader,

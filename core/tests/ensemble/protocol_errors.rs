@@ -18,8 +18,7 @@ fn rejoin(server: &mut Server, delay_ms: u64) -> (ConnId, Zxid) {
     let vote = Vote { leader, zxid: Zxid::ZERO, election_epoch, peer_epoch: Epoch(1) };
     let mut effects = Vec::new();
     for (sid, host, state) in [(2, "two", PeerState::Following), (3, "three", PeerState::Leading)] {
-        let conn = server.accept(PortKind::Election);
-        server.bytes(conn, initial_message(sid, host));
+        let conn = server.accept_voter(sid, host);
         effects.extend(server.bytes(conn, Notification::new(state, vote, Bytes::new()).encode()));
     }
     effects.extend(server.wait_ms(delay_ms - 1));
@@ -89,8 +88,7 @@ fn a_packet_of_an_unknown_type_is_skipped_after_the_handshake() {
 #[test]
 fn a_notification_with_an_unknown_state_is_skipped() {
     let (mut server, _) = Server::start(1);
-    let conn = server.accept(PortKind::Election);
-    server.bytes(conn, initial_message(3, "three"));
+    let conn = server.accept_voter(3, "three");
     let vote = Vote::without_candidate(ElectionEpoch(1));
     let mut bad = Notification::new(PeerState::Looking, vote, Bytes::new()).encode().to_vec();
     bad[7] = 9;

@@ -10,8 +10,7 @@ use super::*;
 /// Returns server 1 with `reconfigEnabled`, just before it receives NEWLEADER.
 fn before_newleader() -> (Server, ConnId) {
     let (mut server, _) = Server::start_with(&format!("{ZOO_CFG}reconfigEnabled=true\n"), 1);
-    let election = server.accept(PortKind::Election);
-    server.bytes(election, initial_message(3, "three"));
+    let election = server.accept_voter(3, "three");
     let conn = dialed(&server.elect(election), PortKind::Quorum)[0].0;
     server.open_connection(conn, PortKind::Quorum);
     server.begin_epoch(conn);
@@ -27,8 +26,7 @@ fn config_with(line: &str) -> Bytes {
 /// Proposes a configuration with one more line to a follower.
 fn propose(line: &str) -> (Server, ConnId, Vec<Effect>) {
     let (mut server, conn) = before_newleader();
-    server.packet(conn, PacketKind::NewLeader, BEGIN, None);
-    server.packet(conn, PacketKind::UpToDate, QuorumPacket::NO_ZXID, None);
+    server.finish_sync(conn);
     let header = TxnHeader { session: SessionId(7), cxid: Xid(1), zxid: FIRST, time: WallMs(1) };
     let (path, data) = ("/zookeeper/config".into(), Some(config_with(line)));
     let reconfig = Txn::SetData { path, data, version: -1, reconfig: true };
@@ -81,8 +79,7 @@ fn pending_reconfig_is_sent_after_newleader() {
         server.packet(follower, PacketKind::Request, QuorumPacket::NO_ZXID, Some(data));
     }
 
-    let conn = server.accept(PortKind::Quorum);
-    server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(1));
+    let conn = server.accept_follower(1);
     assert_eq!(kinds(&server.ack_epoch(conn), conn), [Snap, Proposal, NewLeader, Proposal]);
     let effects = server.packet(follower, PacketKind::Ack, Zxid::new(Epoch(1), 2), None);
     assert_eq!(kinds(&effects, conn), []);

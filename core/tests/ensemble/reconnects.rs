@@ -14,9 +14,7 @@ const THIRD: Zxid = Zxid::new(Epoch(1), 3);
 impl Server {
     /// Returns a follower that knows [`SESSION`], and its connection to the leader.
     fn following() -> (Server, ConnId) {
-        let (mut server, leader) = Server::synchronizing();
-        server.packet(leader, PacketKind::NewLeader, BEGIN, None);
-        server.packet(leader, PacketKind::UpToDate, QuorumPacket::NO_ZXID, None);
+        let (mut server, leader) = Server::serving_follower();
         server.propose(leader, FIRST);
         server.packet(leader, PacketKind::Commit, FIRST, None);
         (server, leader)

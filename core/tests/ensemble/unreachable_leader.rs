@@ -15,8 +15,7 @@ struct Follower {
 impl Follower {
     fn start() -> Follower {
         let (mut server, _) = Server::start(1);
-        let election = server.accept(PortKind::Election);
-        server.bytes(election, initial_message(3, "three"));
+        let election = server.accept_voter(3, "three");
         Follower { server, election, round: 0 }
     }
 
@@ -51,8 +50,7 @@ impl Follower {
     /// Waits for the next resend of the vote, and returns whether it leaves out server 3.
     fn delays_vote(&mut self) -> bool {
         // The timer resends a vote only if the last one has left a queue, as on a new connection.
-        self.election = self.server.accept(PortKind::Election);
-        self.server.bytes(self.election, initial_message(3, "three"));
+        self.election = self.server.accept_voter(3, "three");
 
         self.server.now.mono = self.server.now.mono.plus_ms(self.next_timer_ms());
         let mut traced = Output::new(true);

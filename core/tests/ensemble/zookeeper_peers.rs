@@ -21,16 +21,8 @@ fn ack(server: &mut Server, conn: ConnId, zxid: Zxid) -> Vec<Effect> {
 
 /// Connects a learner whose log ends at `last`, and returns the packets up to NEWLEADER.
 fn join(server: &mut Server, sid: i64, last: Zxid) -> (ConnId, Vec<PacketKind>) {
-    let conn = server.accept(PortKind::Quorum);
-    server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(sid));
+    let conn = server.accept_follower(sid);
     (conn, kinds(&server.ack_epoch_at(conn, last), conn))
-}
-
-/// Sends NEWLEADER and UPTODATE to a learner.
-fn finish_sync(server: &mut Server, conn: ConnId) {
-    server.packet(conn, PacketKind::NewLeader, BEGIN, None);
-    server.packet(conn, PacketKind::UpToDate, NO_ZXID, None);
-    assert!(server.endpoint.is_serving(), "{:?}", server.events);
 }
 
 /// Forwards a request as a follower, and returns the transaction that the leader proposes.
@@ -145,8 +137,7 @@ fn notification(state: PeerState, numbers: [i64; 4]) -> Bytes {
 #[test]
 fn a_vote_with_the_zxid_minus_one_is_not_adopted() {
     let (mut server, _) = Server::start(1);
-    let conn = server.accept(PortKind::Election);
-    server.bytes(conn, initial_message(3, "three"));
+    let conn = server.accept_voter(3, "three");
     for epoch in [-1, 5] {
         let effects = server.bytes(conn, notification(PeerState::Looking, [3, -1, 1, epoch]));
         assert_eq!(closed_connections(&effects), []);
@@ -158,8 +149,7 @@ fn a_vote_with_the_zxid_minus_one_is_not_adopted() {
 fn a_designated_leader_with_the_round_minus_one_is_joined() {
     let (mut server, _) = Server::start(1);
     for (sid, state) in [(2, PeerState::Following), (3, PeerState::Leading)] {
-        let conn = server.accept(PortKind::Election);
-        server.bytes(conn, initial_message(sid, "peer"));
+        let conn = server.accept_voter(sid, "peer");
         server.bytes(conn, notification(state, [3, 9, -1, -1]));
     }
     assert_eq!((server.view().role, server.view().round), (Role::Following, ElectionEpoch(0)));
@@ -177,7 +167,7 @@ fn proposals_that_a_snapshot_contains_are_skipped() {
     for counter in 1..=3 {
         server.packet(conn, PacketKind::Commit, zxid(1, counter), None);
     }
-    finish_sync(&mut server, conn);
+    server.finish_sync(conn);
     let database = server.endpoint.database();
     assert_eq!((database.last_zxid, database.sessions.len()), (zxid(1, 3), 1));
 }
@@ -201,7 +191,7 @@ fn trunc_to_a_missing_record_continues_only_at_the_start_of_an_epoch() {
         server.handle_input(Input::Reloaded { ticket, recovered: Box::new(at(OLD_2)) });
         assert_eq!(server.view().last_durable, OLD_2);
         match continues {
-            true => finish_sync(&mut server, conn),
+            true => server.finish_sync(conn),
             false => assert_eq!(server.view().role, Role::Looking),
         }
     }
@@ -209,8 +199,7 @@ fn trunc_to_a_missing_record_continues_only_at_the_start_of_an_epoch() {
 
 #[test]
 fn an_error_with_the_zxid_of_newleader_is_skipped() {
-    let (mut server, conn) = Server::synchronizing();
-    finish_sync(&mut server, conn);
+    let (mut server, conn) = Server::serving_follower();
     let header = TxnHeader { session: SESSION, cxid: Xid(1), zxid: BEGIN, time: WallMs(1) };
     let record = txn::encode(&header, &Txn::Error(-5), None);
     assert!(server.packet(conn, PacketKind::Proposal, BEGIN, Some(record)).is_empty());
@@ -276,8 +265,7 @@ fn create2_in_a_multi_reaches_zookeeper_as_create() {
     assert_eq!(sent.digest, logged.digest);
 
     ack(&mut server, conn, sent.zxid());
-    let late = server.accept(PortKind::Quorum);
-    server.packet(late, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(1));
+    let late = server.accept_follower(1);
     let diff = packets(&server.ack_epoch_at(late, FIRST), late);
     assert_eq!(diff[1].data, Some(sent.encoded));
 }
@@ -301,8 +289,7 @@ fn create2_in_a_multi_is_logged_as_create() {
 
 #[test]
 fn a_malformed_write_is_forwarded_as_a_truncated_multi() {
-    let (mut server, leader) = Server::synchronizing();
-    finish_sync(&mut server, leader);
+    let (mut server, leader) = Server::serving_follower();
     let request_in = |effects: &[Effect]| {
         let sent = packets(effects, leader).into_iter().find(|it| it.kind == PacketKind::Request);
         RequestData::decode(sent.and_then(|it| it.data).expect("a request")).expect("a header")

@@ -47,8 +47,7 @@ fn leader_sends_snapshot_across_overflow() {
     let vote = server.view().vote.expect("a vote");
     server.bytes(voter, Notification::new(PeerState::Looking, vote, Bytes::new()).encode());
     server.wait_ms(1000);
-    let conn = server.accept(PortKind::Quorum);
-    server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(2));
+    let conn = server.accept_follower(2);
     let sent = packets(&server.ack_epoch_at(conn, Zxid(0xffff_ffff)), conn);
     let sent: Vec<_> = sent.iter().map(|packet| (packet.kind, packet.zxid)).collect();
     assert_eq!(sent, [(PacketKind::Snap, BEGIN), (PacketKind::NewLeader, Zxid::new(Epoch(2), 0))]);
