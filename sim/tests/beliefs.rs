@@ -10,8 +10,10 @@ use zablab_sim::frames::{
     ZnodeFrame,
 };
 use zablab_sim::lab::Lab;
-use zablab_sim::lab::messages::{FramesRequest, Request, Source};
+use zablab_sim::lab::messages::{Request, Source};
 use zablab_sim::simulation::ids::Host;
+
+use crate::support::{frames, open};
 
 /// Three servers with S3 as leader, and client `cN` connected to server `N`.
 const RUNNING: &str = "given servers 3
@@ -29,11 +31,9 @@ struct Frames(Vec<Frame>);
 
 impl Frames {
     fn of(script: &str) -> Frames {
-        let mut lab = Lab::new();
-        let mut handle = |request| lab.handle(request).unwrap_or_else(|error| panic!("{error:?}"));
-        let opened = handle(Request::Open(Source::Played(format!("zablab script 2\n{script}"))));
-        let rest = handle(Request::Frames(FramesRequest::new(0, 0, opened.view.length)));
-        Frames(opened.frames.into_iter().chain(rest.frames).collect())
+        let (mut lab, opened) = open(Source::Played(format!("zablab script 2\n{script}")));
+        let rest = frames(&mut lab, 0, 0, opened.view.length);
+        Frames(opened.frames.into_iter().chain(rest).collect())
     }
 
     fn after_election(script: &str) -> Frames {

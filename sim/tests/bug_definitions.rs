@@ -3,10 +3,12 @@
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use serde_json::{Map, Value, json};
 use zablab_core::injected_bugs::{Bug, Definition, Detection, Origin, Subject};
+
+use crate::support::{list, read, repository};
 
 const HEADER: &str = "\
 // Generated from core/src/injected_bugs/table.rs and lessons/scenarios. To regenerate this file:
@@ -35,7 +37,7 @@ fn generated_file_is_up_to_date() {
     ]
     .join("\n");
 
-    let path = root().join("www/src/engine/bug-definitions.ts");
+    let path = repository("www/src/engine/bug-definitions.ts");
     if std::env::var_os("REWRITE").is_some() {
         fs::write(&path, &fresh).expect("the file is writable");
     }
@@ -100,13 +102,12 @@ fn without_defaults(properties: impl IntoIterator<Item = (&'static str, Value)>)
 
 /// Returns the scenarios named `bug-*`, in the order in which each topic's `en.md` describes them.
 fn scenarios() -> Vec<(String, Value)> {
-    let topics = fs::read_dir(root().join("lessons/scenarios")).expect("the directory is readable");
-    let topics: BTreeSet<PathBuf> = topics.map(|it| it.expect("a readable entry").path()).collect();
+    let topics = list(repository("lessons/scenarios"));
 
     let mut scenarios = Vec::new();
     for directory in topics.iter().filter(|path| path.is_dir()) {
         let topic = directory.file_name().and_then(|name| name.to_str());
-        for line in read(&directory.join("en.md")).lines() {
+        for line in read(directory.join("en.md")).lines() {
             if let Some(heading) = line.strip_prefix("## ")
                 && let Some((name, _)) = heading.split_once(':')
                 && name.starts_with("bug-")
@@ -146,13 +147,4 @@ fn messages() -> Vec<(String, Value)> {
 /// Returns the page's name for a variant without fields.
 fn variant_name(variant: impl Debug) -> String {
     format!("{variant:?}").to_lowercase()
-}
-
-fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
-}
-
-fn read(path: &Path) -> String {
-    fs::read_to_string(path)
-        .unwrap_or_else(|error| panic!("cannot read {}: {error}", path.display()))
 }

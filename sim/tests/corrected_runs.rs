@@ -5,7 +5,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use zablab_core::config::Revision;
-use zablab_core::recording::{Content, FILE_HEADER, Reader, Record};
+use zablab_core::recording::{Content, Record};
 use zablab_sim::formats::zlab::{BranchPosition, RecordedRun};
 use zablab_sim::lab::messages::{Payload, Source};
 use zablab_sim::recorded::{self, Entry, Happening, StopReason};
@@ -13,9 +13,9 @@ use zablab_sim::runs::rerun;
 use zablab_sim::trace_json::TraceHash;
 use zablab_sim::{runs, script};
 
-use crate::rerun::{
-    export, links, open, open_link, outline, repository, says_rerun, schedule, text,
-};
+use crate::replay::{decode, encode};
+use crate::rerun::{export_run, links, open_link, outline, says_rerun, schedule};
+use crate::support::{open, read, repository};
 
 fn released(name: &str) -> PathBuf {
     repository("tests/released/1ab33d82").join(name)
@@ -52,7 +52,7 @@ fn a_link_is_rerun_only_if_it_meets_a_corrected_fault() {
         assert_eq!(outline(converted.as_ref().unwrap_or(&stored)), outline(&stored), "{name}");
 
         // Once saved again, it is an ordinary run.
-        let (_, again) = open_link(&export(&mut lab));
+        let (_, again) = open_link(&export_run(&mut lab));
         assert!(!says_rerun(&again) && again.more == Payload::Value(true), "{name}");
     }
 }
@@ -74,11 +74,11 @@ fn a_script_is_rerun_only_if_a_line_fails_after_a_corrected_fault() {
     let is_rerun = |text: &str| {
         rerun::convert_script(&script::parse(text).expect("the script is valid")).is_some()
     };
-    let old = text(released("blocked-quorum-port.txt"));
+    let old = read(released("blocked-quorum-port.txt"));
     assert!(is_rerun(&old));
-    assert!(is_rerun(&text(repository("tests/released/56064f86/paused-leader.txt"))));
+    assert!(is_rerun(&read(repository("tests/released/56064f86/paused-leader.txt"))));
 
-    let new = text(repository("lessons/scenarios/availability/blocked-quorum-port.txt"));
+    let new = read(repository("lessons/scenarios/availability/blocked-quorum-port.txt"));
     assert!(!is_rerun(&new));
     assert!(!is_rerun(&new.replace("mark timeout", "expect leads(1)")));
 
@@ -105,9 +105,7 @@ fn a_recording_is_replayed_up_to_a_corrected_fault() {
         assert_eq!(replay.stop.reason, StopReason::Outdated, "{name}");
 
         let rest = replay.rest.expect("the rest is listed").first;
-        let mut reader = Reader::default();
-        reader.push(&file);
-        let records = Vec::from_iter(std::iter::from_fn(|| reader.next_record().expect("intact")));
+        let records = decode(&file);
         let is_action = |it: &&Record| matches!(it.content, Content::Action { .. });
         let later = |it: &&Record| it.time_us - records[0].time_us >= replay.stop.at_us.0;
         let actions = rest.iter().filter(|it| matches!(it.what, Happening::Action { .. }));
@@ -121,17 +119,14 @@ fn a_recording_is_replayed_up_to_a_corrected_fault() {
 #[test]
 fn no_correction_excuses_a_recording_of_this_release() {
     let file = fs::read(repository("tests/released/4fcefbd7/resumed-leader.zrec")).expect("a file");
-    let mut reader = Reader::default();
-    reader.push(&file);
-    let mut relabeled = FILE_HEADER.to_vec();
-    while let Some(mut record) = reader.next_record().expect("intact") {
+    let mut records = decode(&file);
+    for record in &mut records {
         if let Content::Ensemble { release, .. } = &mut record.content {
             env!("CARGO_PKG_VERSION").clone_into(release);
         }
-        record.encode(&mut relabeled);
     }
 
-    let replay = recorded::replay(&relabeled, |_| {}).expect("the recording opens");
+    let replay = recorded::replay(&encode(&records), |_| {}).expect("the recording opens");
     assert_eq!(replay.stop.reason, StopReason::Diverged);
 }
 

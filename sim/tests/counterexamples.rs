@@ -1,25 +1,19 @@
 //! Keeps the runs that show why stories and lessons state their conditions.
 
-use std::fs;
-use std::path::Path;
-
-use zablab_sim::{runs, script};
+use crate::support::{list, play, read, repository};
 
 #[test]
 fn every_counterexample_holds_and_its_texts_state_the_condition() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    for entry in fs::read_dir(root.join("tests/counterexamples")).expect("the directory exists") {
-        let path = entry.expect("the entry is readable").path();
+    for path in list(repository("sim/tests/counterexamples")) {
         let name = path.display();
-        let text = fs::read_to_string(&path).expect("the file is UTF-8");
-        let parsed = script::parse(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
-        runs::play(&parsed, true).unwrap_or_else(|error| panic!("{name}: {error}"));
+        let text = read(&path);
+        play(&text);
 
         let conditions: Vec<(&str, &str)> = text.lines().filter_map(condition).collect();
         assert!(!conditions.is_empty(), "{name} names no text");
         for (directory, words) in conditions {
-            let prose = fs::read_to_string(root.join("../lessons").join(directory).join("en.md"));
-            assert!(prose.is_ok_and(|it| it.contains(words)), "{directory} lacks “{words}”");
+            let prose = read(repository("lessons").join(directory).join("en.md"));
+            assert!(prose.contains(words), "{directory} lacks “{words}”");
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Snapshots take time where ZooKeeper 3.9.5 spends it, and race the same timeouts.
 
-use zablab_sim::{runs, script};
+use zablab_sim::script;
 
 /// With the default initLimit of 20 s, a snapshot of 200 MB fits the link.
 const SPEEDS: &str = "given link-speed 80Mbit/s; given disk-speed 100MB/s";
@@ -9,10 +9,7 @@ const FAILOVER: &str = "given established 2,3; crash 3; start 1";
 
 fn play(size: &str, lines: &str) {
     let text = format!("zablab script 2; given data-size {size}; {SPEEDS}; {lines}");
-    let text = text.replace("; ", "\n");
-    if let Err(error) = runs::play(&script::parse(&text).expect("script parses"), true) {
-        panic!("{error}\n{text}");
-    }
+    crate::support::play(&text.replace("; ", "\n"));
 }
 
 fn commands(script: &script::Script) -> Vec<String> {

@@ -1,10 +1,11 @@
 //! Tests that captions and endings name the departures from ZooKeeper that they depend on.
 
 use zablab_core::departure::Departure;
-use zablab_sim::lab::Lab;
-use zablab_sim::lab::messages::{FramesRequest, Request, Source};
+use zablab_sim::lab::messages::Source;
 use zablab_sim::lab::transcript::{Outcome, Transcript};
 use zablab_sim::script;
+
+use crate::support::{frames, open, read, repository, save, simulator};
 
 const DECISION: &str = include_str!("../../docs/develop/decisions/0015-departures.md");
 const MESSAGES: &str = include_str!("../../messages/en/endings.json");
@@ -32,17 +33,14 @@ fn lines(parts: &[&str]) -> String {
 }
 
 fn scenario(name: &str) -> String {
-    let path = format!("{}/../lessons/scenarios/{name}.txt", env!("CARGO_MANIFEST_DIR"));
-    std::fs::read_to_string(path).expect("the scenario exists")
+    read(repository(&format!("lessons/scenarios/{name}.txt")))
 }
 
 /// Returns the names of all departures in the frames that the page receives.
 fn in_frames(script: &str) -> Vec<&'static str> {
-    let mut lab = Lab::new();
-    let mut handle = |request| lab.handle(request).unwrap_or_else(|error| panic!("{error:?}"));
-    let opened = handle(Request::Open(Source::Played(script.to_owned())));
-    let rest = handle(Request::Frames(FramesRequest::new(0, 0, opened.view.length)));
-    let json = serde_json::to_string(&rest.frames).expect("frames can be serialized");
+    let (mut lab, opened) = open(Source::Played(script.to_owned()));
+    let rest = frames(&mut lab, 0, 0, opened.view.length);
+    let json = serde_json::to_string(&rest).expect("frames can be serialized");
     Departure::ALL.iter().map(|it| it.anchor()).filter(|it| json.contains(it)).collect()
 }
 
@@ -153,15 +151,12 @@ fn an_ending_names_the_departure_behind_it() {
 
 #[test]
 fn only_the_bands_that_meet_a_departure_name_it() {
-    let path = concat!(env!("CARGO_TARGET_TMPDIR"), "/departure-in-a-sweep.txt");
     let script = lines(&[CONNECTED, "pause all for 9s; advance 1s; c1: get /; advance 30s"]);
-    std::fs::write(path, script).expect("the file is written");
-    let output = std::process::Command::new(env!("CARGO_BIN_EXE_zablab-sim"))
-        .args(["vary", path, "--setting", "sync-limit", "--about", "leader", "--json"])
-        .output()
-        .expect("the simulator starts");
+    let path = save("departure-in-a-sweep.txt", script);
+    let (_, output, _) =
+        simulator(&["vary", &path, "--setting", "sync-limit", "--about", "leader", "--json"]);
 
-    let json: serde_json::Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
+    let json: serde_json::Value = serde_json::from_str(&output).expect("it prints JSON");
     let values = json["values"].as_array().expect("a sweep has values");
     let named = |value: Option<&serde_json::Value>| value.expect("a run")["departures"].to_string();
     assert_eq!(named(values.first()), format!("[{:?}]", Departure::PauseDetection.anchor()));
@@ -170,7 +165,6 @@ fn only_the_bands_that_meet_a_departure_name_it() {
 
 #[test]
 fn an_outage_that_ends_with_a_network_repair_says_that_tcp_recovers_later() {
-    let path = concat!(env!("CARGO_TARGET_TMPDIR"), "/early-recovery.txt");
     for (faults, is_early) in [
         ("firewall 1->2; crash 3; advance 30s; heal", true),
         ("firewall 1->2 for 30s; crash 3; advance 30s", true),
@@ -180,14 +174,9 @@ fn an_outage_that_ends_with_a_network_repair_says_that_tcp_recovers_later() {
         ("partition 1->2; crash 3; advance 30s; heal", false),
         ("firewall 1->2 for 2s; advance 9s; crash 2,3; advance 9s; start 3", false),
     ] {
-        let script = lines(&[CONNECTED, faults, "advance 40s"]);
-        std::fs::write(path, script).expect("the file is written");
-        let output = std::process::Command::new(env!("CARGO_BIN_EXE_zablab-sim"))
-            .args(["run", path, "--narrate"])
-            .output()
-            .expect("the simulator starts");
+        let path = save("early-recovery.txt", lines(&[CONNECTED, faults, "advance 40s"]));
+        let (_, told, _) = simulator(&["run", &path, "--narrate"]);
 
-        let told = String::from_utf8_lossy(&output.stdout);
         assert!(told.contains("could not commit any write for"), "{faults}: {told}");
         assert_eq!(told.contains("its next retransmission"), is_early, "{faults}: {told}");
     }

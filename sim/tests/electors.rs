@@ -7,7 +7,7 @@ use zablab_core::injected_bugs::Bugs;
 use zablab_core::prng::Prng;
 use zablab_core::trace::Role;
 use zablab_core::types::{MonoTime, ServerId};
-use zablab_sim::simulation::ids::{HalfConnectionId, Side};
+use zablab_sim::simulation::ids::HalfConnectionId;
 use zablab_sim::simulation::scheduler::Fifo;
 use zablab_sim::{CrashOutcome, Fault, SimConfig, World};
 
@@ -33,13 +33,9 @@ impl Run {
 
     /// Randomly drops or duplicates newly sent datagrams.
     fn inject_datagram_faults(&mut self) {
-        let lanes = self.world.net().links().filter(|(_, link)| link.datagrams);
-        let under_way = lanes.flat_map(|(id, link)| {
-            [Side::Opener, Side::Acceptor].into_iter().flat_map(move |to| {
-                let lane = HalfConnectionId { link: id, to };
-                link.in_flight(to).map(move |item| (lane, item.seq))
-            })
-        });
+        let lanes = self.world.net().half_connections().filter(|(_, link)| link.datagrams);
+        let under_way =
+            lanes.flat_map(|(lane, link)| link.in_flight(lane.to).map(move |it| (lane, it.seq)));
         let fresh: Vec<(HalfConnectionId, u64)> =
             under_way.filter(|it| !self.seen_datagrams.contains(it)).collect();
         for (lane, seq) in fresh {

@@ -7,8 +7,8 @@ use std::process::{Command, Output, Stdio};
 
 use serde_json::{Value, json};
 use zablab_explain::{Reader, Report};
-use zablab_sim::runs::play;
-use zablab_sim::script::parse;
+
+use crate::support::play;
 
 const RUNS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../explain/tests/runs");
 
@@ -39,7 +39,7 @@ fn check_replays(report: &Report) -> (usize, usize) {
             );
         }
         script += &format!("run for 5s\nexpect leads({})\n", replay.winner);
-        play(&parse(&script).expect(&script), true).unwrap_or_else(|it| panic!("{it}\n{script}"));
+        play(&script);
     }
     (report.replays().count(), report.replays().filter(|it| !it.has_quorum).count())
 }

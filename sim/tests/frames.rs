@@ -5,7 +5,6 @@ mod facts;
 mod sync_forecast;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 
 use zablab_core::sorted::SortedMap;
 use zablab_core::types::ServerId;
@@ -17,12 +16,13 @@ use zablab_sim::frames::{
 };
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::messages::{ExportFormat, Payload, Request, Source};
-use zablab_sim::runs::play;
 use zablab_sim::script::{InitialState, parse};
-use zablab_sim::simulation::ids::{ClientId, HalfConnectionId, Host, Side};
+use zablab_sim::simulation::ids::{ClientId, Host};
 use zablab_sim::simulation::link::Segment;
 use zablab_sim::simulation::world::World;
 use zablab_sim::{Step, trace_json};
+
+use crate::support::{list, play, read, repository};
 
 /// A script with an initial election, a late joiner, a write and a leader crash.
 const ELECTION: &str = "zablab script 2
@@ -111,8 +111,7 @@ pub fn initial_world(text: &str) -> (World, SortedMap<ClientId, String>) {
 }
 
 pub fn record_run(text: &str) -> RecordedRun {
-    let script = parse(text).expect("script parses");
-    let played = play(&script, true).unwrap_or_else(|error| panic!("{error}"));
+    let played = play(text);
     record_steps(text, played.timeline.steps(played.timeline.branch()).cloned().collect())
 }
 
@@ -245,14 +244,9 @@ fn frames_include_paxos_messages_and_state() {
 
 pub fn messages_in(world: &World) -> Vec<MessageId> {
     let mut ids = Vec::new();
-    for (link, it) in world.net().links() {
-        for to in [Side::Opener, Side::Acceptor] {
-            let messages =
-                it.in_flight(to).filter(|item| matches!(item.cargo, Segment::Message(_)));
-            ids.extend(
-                messages.map(|item| MessageId::new(HalfConnectionId { link, to }, item.seq)),
-            );
-        }
+    for (lane, link) in world.net().half_connections() {
+        let messages = link.in_flight(lane.to).filter(|it| matches!(it.cargo, Segment::Message(_)));
+        ids.extend(messages.map(|item| MessageId::new(lane, item.seq)));
     }
     ids
 }
@@ -359,18 +353,15 @@ fn every_step_has_description() {
 
 /// Returns all lesson and scenario scripts, keyed by their path relative to `lessons/`.
 pub fn lessons() -> BTreeMap<String, String> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons");
-    let files = |path: &Path| {
-        std::fs::read_dir(path).expect("directory").map(|one| one.expect("entry").path())
-    };
-    let folders = ["course", "scenarios"].into_iter().flat_map(|part| files(&root.join(part)));
+    let root = repository("lessons");
+    let folders = ["course", "scenarios"].into_iter().flat_map(|part| list(root.join(part)));
     let folders = folders.filter(|path| path.is_dir());
-    let scripts = folders.flat_map(|folder| files(&folder).collect::<Vec<_>>());
+    let scripts = folders.flat_map(list);
     let scripts = scripts.filter(|path| path.extension().is_some_and(|end| end == "txt"));
     let scripts = scripts.filter(|path| !path.ends_with("practice.txt"));
     let named = scripts.map(|path| {
         let name = path.strip_prefix(&root).expect("path is under the root").display().to_string();
-        (name, std::fs::read_to_string(&path).expect("script is readable"))
+        (name, read(&path))
     });
     named.collect()
 }

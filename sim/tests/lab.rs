@@ -15,53 +15,23 @@ use zablab_sim::formats::zlab::ExactStep;
 use zablab_sim::frames::{Frame, TimelineMark};
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::messages::{
-    Done, ExportFormat, FramesRequest, Payload, ProblemKind, Request, Response, Source,
-    StepSelection, TaskRange,
+    Done, ExportFormat, Payload, ProblemKind, Request, Response, Source, StepSelection, TaskRange,
 };
 use zablab_sim::simulation::ids::HalfConnectionId;
+
+use crate::support::{act, ask, export, frames, open, play, predicate_holds, seek};
 
 const SCRIPT: &str = "zablab script 2\ngiven servers 3\ngiven clients c1 c2\n";
 
 fn open_lab(script: &str) -> Lab {
-    let mut lab = Lab::new();
-    let done = ask(&mut lab, Request::Open(Source::Script(script.into())));
+    let (lab, done) = open(Source::Script(script.into()));
     assert_eq!((done.frames.len(), done.frames[0].position), (1, 0));
     lab
-}
-
-fn ask(lab: &mut Lab, ask: Request) -> Done {
-    lab.handle(ask).unwrap_or_else(|problem| panic!("{problem:?}"))
-}
-
-fn act(lab: &mut Lab, line: &str) -> Done {
-    ask(lab, Request::Act { line: line.into(), at_us: None })
 }
 
 fn run_for(lab: &mut Lab, ms: u64) -> Done {
     let now = ask(lab, Request::View { server: None }).view.now_us;
     ask(lab, Request::Advance { until_us: now.plus_ms(ms), max_steps: 10_000, abridge_from: None })
-}
-
-fn seek(lab: &mut Lab, branch: u64, position: u64) -> Done {
-    ask(lab, Request::Seek { branch, position, forget: false })
-}
-
-fn frames(lab: &mut Lab, branch: u64, from: u64, to: u64) -> Vec<Frame> {
-    ask(lab, Request::Frames(FramesRequest::new(branch, from, to))).frames
-}
-
-fn predicate_holds(lab: &mut Lab, predicate: &str) -> bool {
-    match ask(lab, Request::Check { predicate: predicate.into() }).more {
-        Payload::Value(value) => value,
-        more => panic!("{more:?}"),
-    }
-}
-
-fn export(lab: &mut Lab, form: ExportFormat) -> String {
-    match ask(lab, Request::Export { r#as: form }).more {
-        Payload::Data(data) => data,
-        more => panic!("{more:?}"),
-    }
 }
 
 /// Returns a lab with an elected leader, after client c1 has created `/a`.
@@ -277,8 +247,7 @@ fn branched_run_round_trips_through_link() {
         let events = export(&mut lab, ExportFormat::Jsonl);
         let all = frames(&mut lab, branch, 0, position);
         let link = export(&mut lab, ExportFormat::Zlab);
-        let mut other = Lab::new();
-        let short = ask(&mut other, Request::Open(Source::Link(link.clone())));
+        let (mut other, short) = open(Source::Link(link.clone()));
         let opened = ask(&mut other, Request::Open(Source::Zlab(link)));
         assert_eq!((&short.more, &short.view), (&opened.more, &opened.view));
         // A link opens with two frames: the first one and a summary of the current state.
@@ -304,8 +273,7 @@ fn exported_script_reproduces_run() {
     let mut lab = lab_with_leader(SCRIPT);
     let script = export(&mut lab, ExportFormat::Script);
     let events = export(&mut lab, ExportFormat::Jsonl);
-    let parsed = zablab_sim::script::parse(&script).expect("script parses");
-    let played = zablab_sim::runs::play(&parsed, true).expect("script passes");
+    let played = play(&script);
     let lines: Vec<_> = played.events.iter().map(zablab_sim::trace_json::encode).collect();
     assert_eq!(events.lines().collect::<Vec<_>>(), lines);
     let far = Request::Advance { until_us: MonoTime(0), max_steps: 5, abridge_from: None };
@@ -317,8 +285,7 @@ fn played_script_opens_at_position_zero() {
     let text = format!(
         "{SCRIPT}start 1..3\nrun until leads(3) within 5s\nexpect leads(2)\ncrash 3\nrun for 1s\n"
     );
-    let mut lab = Lab::new();
-    let done = ask(&mut lab, Request::Open(Source::Played(text.clone())));
+    let (mut lab, done) = open(Source::Played(text.clone()));
     assert_eq!((done.view.position, done.frames.len()), (0, 1));
     let end = done.view.length;
     let frames = frames(&mut lab, 0, 0, end);
@@ -347,8 +314,7 @@ fn failed_multi_is_narrated_as_failure() {
 
 #[test]
 fn judge_reports_where_predicates_change_and_counts_from_the_task() {
-    let mut lab = Lab::new();
-    ask(&mut lab, Request::Open(Source::Script("zablab script 2\n".into())));
+    let mut lab = open_lab("zablab script 2\n");
     act(&mut lab, "start all");
     let start = act(&mut lab, "crash 1").view.position;
     let crashed = act(&mut lab, "crash 2").view.position;

@@ -9,7 +9,6 @@ use zablab_core::prng::Prng;
 use zablab_core::types::ServerId;
 use zablab_sim::invariants::Invariant;
 use zablab_sim::script::{self, InitialState};
-use zablab_sim::simulation::ids::Side;
 use zablab_sim::simulation::paxos::parse_process_name;
 use zablab_sim::simulation::scheduler::Random;
 use zablab_sim::{CrashOutcome, Fault, HalfConnectionId, Host, Step, World};
@@ -52,13 +51,9 @@ impl Run {
     }
 
     fn message(&mut self) -> Option<(HalfConnectionId, u64)> {
-        let links: Vec<_> = self.world.net().links().collect();
-        let under_way = links.iter().flat_map(|(id, link)| {
-            [Side::Opener, Side::Acceptor].into_iter().flat_map(move |to| {
-                let lane = HalfConnectionId { link: *id, to };
-                link.in_flight(to).map(move |item| (lane, item.seq))
-            })
-        });
+        let lanes = self.world.net().half_connections();
+        let under_way =
+            lanes.flat_map(|(lane, link)| link.in_flight(lane.to).map(move |it| (lane, it.seq)));
         let under_way = under_way.collect();
         self.pick(under_way)
     }

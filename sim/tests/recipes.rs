@@ -11,7 +11,9 @@ use std::fmt::Write as _;
 use zablab_core::recipes::Notice;
 use zablab_core::types::ServerId;
 use zablab_sim::runs::CompletedRun;
-use zablab_sim::{EventKind, Fault, Host, runs, script};
+use zablab_sim::{EventKind, Fault, Host};
+
+use crate::support;
 
 const CLIENTS: u32 = 50;
 /// How long a lock is held, in ms.
@@ -37,8 +39,7 @@ fn play(act: impl Fn(u32) -> String, rest: &str) -> CompletedRun {
     text += "run for 1s\ncrash 1\nrun for 3s\nstart 1\nrun for 2s\nc7: crash\nc20: crash\n\
              run for 2s\ncrash 3\nrun for 8s\nstart 3\nrun for 5s\n";
     text += rest;
-    let script = script::parse(&text).unwrap_or_else(|error| panic!("{error}"));
-    runs::play(&script, true).unwrap_or_else(|error| panic!("{error}"))
+    support::play(&text)
 }
 
 /// Returns the recipe notices as (time in ms, client, notice).
@@ -342,7 +343,6 @@ fn a_waiter_that_reconnects_gets_the_lock_unless_its_watch_is_dropped_silently()
              expect count(RecipeTold notice=Held) == 1\na: unlock /l\nadvance 60s\n\
              expect count(RecipeTold notice=Held) == {holders} and state(b) == CONNECTED"
         );
-        let script = script::parse(&text).expect("the script is valid");
-        runs::play(&script, true).unwrap_or_else(|error| panic!("{added}: {error}"));
+        support::play(&text);
     }
 }

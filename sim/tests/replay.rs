@@ -22,13 +22,15 @@ use zablab_sim::simulation::scheduler::Fifo;
 use zablab_sim::simulation::timeline::BranchId;
 use zablab_sim::{EventKind, Fault, Host, Step, TraceEvent, World, recorded};
 
+use crate::support::{list, read, repository};
+
 fn directory() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/recordings")
+    repository("sim/tests/recordings")
 }
 
 /// Returns the directory of the recordings of protocol revision 2.
 fn released_directory() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../tests/released/c064ce7c/recordings")
+    repository("tests/released/c064ce7c/recordings")
 }
 
 fn fixture(name: &str) -> Vec<u8> {
@@ -37,9 +39,8 @@ fn fixture(name: &str) -> Vec<u8> {
 
 /// Returns the names and contents of the recordings in a directory.
 fn recordings_in(directory: PathBuf) -> Vec<(String, Vec<u8>)> {
-    let entries = std::fs::read_dir(directory).expect("the directory exists");
     let mut all = Vec::new();
-    for path in entries.map(|entry| entry.expect("the entry is readable").path()) {
+    for path in list(directory) {
         if let Some(name) = path.file_name().and_then(|it| it.to_str()?.strip_suffix(".zrec")) {
             all.push((name.to_owned(), std::fs::read(&path).expect("the file is readable")));
         }
@@ -58,13 +59,13 @@ fn rounds() -> usize {
     rounds.map_or(1, |text| text.to_string_lossy().parse().expect("a number of rounds"))
 }
 
-fn decode(file: &[u8]) -> Vec<Record> {
+pub fn decode(file: &[u8]) -> Vec<Record> {
     let mut reader = Reader::default();
     reader.push(file);
     std::iter::from_fn(|| reader.next_record().expect("the recording is valid")).collect()
 }
 
-fn encode(records: &[Record]) -> Vec<u8> {
+pub fn encode(records: &[Record]) -> Vec<u8> {
     let mut file = FILE_HEADER.to_vec();
     records.iter().for_each(|record| record.encode(&mut file));
     file
@@ -96,13 +97,12 @@ fn recordings_have_their_stored_trace_hashes() {
     if std::env::var_os("REWRITE").is_some() {
         std::fs::write(&path, &table).expect("the file is writable");
     }
-    assert_eq!(std::fs::read_to_string(path).expect("the file exists"), table);
+    assert_eq!(read(path), table);
 }
 
 #[test]
 fn released_recordings_replay_as_they_did() {
-    let stored = std::fs::read_to_string(released_directory().join("hashes.txt"));
-    assert_eq!(hashes_in(released_directory()), stored.expect("the file exists"));
+    assert_eq!(hashes_in(released_directory()), read(released_directory().join("hashes.txt")));
 }
 
 #[test]

@@ -1,9 +1,10 @@
 //! Authors copy the repository's scripts, so these must be written as the manual teaches.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use zablab_sim::legacy::keywords::current_keyword;
+
+use crate::support::{list, read, repository};
 
 const SCRIPT_DIRECTORIES: [&str; 8] = [
     "docs",
@@ -22,11 +23,11 @@ fn collect_scripts(path: &Path, scripts: &mut Vec<(PathBuf, String)>) {
         return;
     }
     if path.is_dir() {
-        for entry in fs::read_dir(path).expect("the directory is readable") {
-            collect_scripts(&entry.expect("the entry is readable").path(), scripts);
+        for entry in list(path) {
+            collect_scripts(&entry, scripts);
         }
     } else if path.extension().is_some_and(|extension| extension == "txt" || extension == "zls") {
-        let text = fs::read_to_string(path).expect("the file is UTF-8");
+        let text = read(path);
         if text.lines().any(|line| line.starts_with("given ") || line.starts_with("zablab script"))
         {
             scripts.push((path.to_owned(), text));
@@ -35,10 +36,9 @@ fn collect_scripts(path: &Path, scripts: &mut Vec<(PathBuf, String)>) {
 }
 
 fn repository_scripts() -> Vec<(PathBuf, String)> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let mut scripts = Vec::new();
     for directory in SCRIPT_DIRECTORIES {
-        collect_scripts(&root.join(directory), &mut scripts);
+        collect_scripts(&repository(directory), &mut scripts);
     }
     assert!(scripts.len() > 300, "found only {} scripts", scripts.len());
     scripts

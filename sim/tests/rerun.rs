@@ -2,8 +2,7 @@
 //! depend on a deleted protocol rule are rerun.
 
 use std::fs;
-use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::path::PathBuf;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -17,16 +16,10 @@ use zablab_sim::script::ast::{Action, Given};
 use zablab_sim::trace_json::TraceHash;
 use zablab_sim::{runs, script};
 
-pub fn repository(path: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(path)
-}
+use crate::support::{act, export, list, open, predicate_holds, read, repository, seek, simulator};
 
 fn released(name: &str) -> PathBuf {
     repository("tests/released/39e97078").join(name)
-}
-
-pub fn text(path: PathBuf) -> String {
-    fs::read_to_string(path).expect("the file exists")
 }
 
 pub fn schedule(path: PathBuf) -> RecordedRun {
@@ -39,18 +32,12 @@ pub fn links(path: PathBuf) -> Vec<(String, RecordedRun)> {
         let (name, link) = line.split_at(line.find(zlab::LINK_PREFIX)?);
         Some((name.trim().to_owned(), zlab::from_link(link).expect("the link is valid")))
     };
-    text(path).lines().filter_map(run).collect()
+    read(path).lines().filter_map(run).collect()
 }
 
 fn affected(name: &str) -> RecordedRun {
     let mut all = links(released("deleted-rules.txt")).into_iter();
     all.find(|(other, _)| other == name).expect("the run exists").1
-}
-
-pub fn open(source: Source) -> (Lab, Done) {
-    let mut lab = Lab::new();
-    let done = lab.handle(Request::Open(source)).expect("the run opens");
-    (lab, done)
 }
 
 pub fn open_link(run: &RecordedRun) -> (Lab, Done) {
@@ -61,18 +48,14 @@ pub fn says_rerun(done: &Done) -> bool {
     done.frames[0].narration.first().is_some_and(|it| it.sentence.key() == "rerun")
 }
 
-pub fn export(lab: &mut Lab) -> RecordedRun {
-    let done = lab.handle(Request::Export { r#as: ExportFormat::Zlab }).expect("the run exports");
-    let Payload::Data(link) = done.more else { panic!("no link") };
-    zlab::from_link(&link).expect("the link is valid")
+pub fn export_run(lab: &mut Lab) -> RecordedRun {
+    zlab::from_link(&export(lab, ExportFormat::Zlab)).expect("the link is valid")
 }
 
 /// Moves to the end of a branch, and evaluates a predicate.
 fn ends_with(lab: &mut Lab, done: &Done, branch: usize, predicate: &str) -> bool {
-    let (position, branch) = (done.view.branches[branch].length, branch as u64);
-    lab.handle(Request::Seek { branch, position, forget: false }).expect("the position exists");
-    let checked = lab.handle(Request::Check { predicate: predicate.to_owned() });
-    checked.expect("the predicate is valid").more == Payload::Value(true)
+    seek(lab, branch as u64, done.view.branches[branch].length);
+    predicate_holds(lab, predicate)
 }
 
 /// Returns the parent and the actions of each branch, except for waits and faults of one message.
@@ -94,18 +77,14 @@ fn settings(run: &RecordedRun) -> Vec<&Given> {
     run.given.iter().filter(|given| !matches!(given, Given::Revision(_))).collect()
 }
 
-/// Runs `zablab-sim` on a file, and returns the exit code, standard output and standard error.
+/// Runs `zablab-sim` on a file of the release.
 fn command(args: &[&str], file: &str) -> (Option<i32>, String, String) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_zablab-sim"));
-    let output = command.args(args).arg(released(file)).output().expect("the simulator starts");
-    let text = |bytes| String::from_utf8(bytes).expect("the output is UTF-8");
-    (output.status.code(), text(output.stdout), text(output.stderr))
+    simulator(&[args, &[&*released(file).to_string_lossy()]].concat())
 }
 
 #[test]
 fn ordinary_schedules_keep_their_trace_hashes() {
-    let files = fs::read_dir(released("schedules")).expect("the directory exists");
-    let files: Vec<PathBuf> = files.map(|it| it.expect("the entry is readable").path()).collect();
+    let files = list(released("schedules"));
     assert_eq!(files.len(), 8);
     for file in files {
         assert!(runs::open(&schedule(file.clone())).expect("the run opens").same, "{file:?}");
@@ -155,7 +134,7 @@ fn affected_runs_keep_their_settings_actions_and_branches() {
         assert_eq!(done.view.branches.len(), stored.branches.len(), "{name}");
         assert_eq!(done.view.branch, stored.cursor.branch as u64, "{name}");
         // Once saved again, it is an ordinary run.
-        let (_, again) = open_link(&export(&mut lab));
+        let (_, again) = open_link(&export_run(&mut lab));
         assert!(!says_rerun(&again) && again.more == Payload::Value(true), "{name}");
         assert_eq!(again.view, done.view, "{name}");
     }
@@ -203,7 +182,7 @@ fn runs_with_a_joiner_are_rerun_only_if_a_deleted_rule_changed_them() {
         assert_eq!(runs::open(&stored).expect("the run opens").same, !is_affected, "{name}");
         let (mut lab, done) = open_link(&stored);
         assert_eq!(says_rerun(&done), is_affected, "{name}");
-        assert_eq!(rerun::convert_run(&export(&mut lab)), None, "{name}");
+        assert_eq!(rerun::convert_run(&export_run(&mut lab)), None, "{name}");
     }
 }
 
@@ -246,16 +225,14 @@ fn a_limited_disk_causes_a_rerun_only_if_the_member_list_did_not_fit() {
 fn an_old_run_that_is_continued_today_keeps_its_revision() {
     let script = "given revision 3\ngiven established\ncrash 1\n";
     let (mut lab, done) = open(Source::Played(script.to_owned()));
-    lab.handle(Request::Seek { branch: 0, position: done.view.length, forget: false })
-        .expect("seeks");
+    seek(&mut lab, 0, done.view.length);
     for line in ["zoo-cfg 1 names 1,2", "start 1"] {
-        lab.handle(Request::Act { line: line.to_owned(), at_us: None })
-            .expect("the action is valid");
+        act(&mut lab, line);
     }
     let step = Request::Step(StepSelection::Count(100));
     let position = lab.handle(step).expect("steps are due").view.position - 60;
-    lab.handle(Request::Seek { branch: 0, position, forget: false }).expect("the position exists");
-    assert_eq!(rerun::convert_run(&export(&mut lab)), None);
+    seek(&mut lab, 0, position);
+    assert_eq!(rerun::convert_run(&export_run(&mut lab)), None);
 }
 
 #[test]
@@ -263,7 +240,7 @@ fn scripts_that_expect_deleted_events_run_to_their_end() {
     for (file, line, last) in
         [("withheld-vote.txt", 25, "serving(3)"), ("ignored-peer.txt", 34, "role(1) == FOLLOWING")]
     {
-        let (mut lab, done) = open(Source::Played(text(released(file))));
+        let (mut lab, done) = open(Source::Played(read(released(file))));
         assert!(says_rerun(&done) && ends_with(&mut lab, &done, 0, last), "{file}");
         let (code, link, errors) = command(&["run", "--link"], file);
         assert_eq!(code, Some(1), "{errors}");

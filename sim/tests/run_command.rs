@@ -3,15 +3,12 @@
 use std::path::Path;
 use std::process::Command;
 
+use crate::support::{repository, save, simulator};
+
 /// Runs `zablab-sim run` in the repository root and returns its exit code and standard error.
 fn run(paths: &[&str]) -> (Option<i32>, String) {
-    let output = Command::new(env!("CARGO_BIN_EXE_zablab-sim"))
-        .current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join(".."))
-        .arg("run")
-        .args(paths)
-        .output()
-        .expect("the simulator starts");
-    (output.status.code(), String::from_utf8_lossy(&output.stderr).into_owned())
+    let (code, _, errors) = simulator(&[&["run"][..], paths].concat());
+    (code, errors)
 }
 
 #[test]
@@ -57,9 +54,7 @@ fn an_ordinary_script_named_practice_is_played() {
 
 /// Runs a file with this content, and returns the exit code and the output after the file name.
 fn run_content(name: &str, content: &[u8]) -> (Option<i32>, String) {
-    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
-    std::fs::write(&path, content).expect("the file is written");
-    let path = path.to_string_lossy();
+    let path = save(name, content);
     let (code, output) = run(&[&path]);
     (code, output.replace(&format!("{path}: "), ""))
 }
@@ -119,12 +114,9 @@ fn a_link_opens_from_a_wrapped_and_quoted_email() {
 fn a_link_keeps_the_story_of_its_script() {
     let script = "zablab script 2\n# My outage\ngiven established\ncrash 3\nadvance 2s\n\n\
                   # The survivors carry on\nmark after\n";
-    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("story.txt");
-    std::fs::write(&path, script).expect("the file is written");
-    let mut command = Command::new(env!("CARGO_BIN_EXE_zablab-sim"));
-    let output = command.args(["run", "--link"]).arg(&path).output().expect("the simulator starts");
+    let (_, link, _) = simulator(&["run", "--link", &save("story.txt", script)]);
 
-    let run = zablab_sim::formats::zlab::from_text(&String::from_utf8_lossy(&output.stdout));
+    let run = zablab_sim::formats::zlab::from_text(&link);
     let story = format!("{:?}", run.expect("the output has a link"));
     assert!(story.contains("My outage") && story.contains("The survivors carry on"), "{story}");
 }
@@ -153,7 +145,7 @@ fn a_closed_pipe_does_not_change_the_exit_code() {
     drop(reader);
     let output = Command::new(env!("CARGO_BIN_EXE_zablab-sim"))
         .args(["run", "--trace", "--link"])
-        .arg(Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons/course/epochs/script.txt"))
+        .arg(repository("lessons/course/epochs/script.txt"))
         .stdout(writer)
         .output()
         .expect("the simulator starts");

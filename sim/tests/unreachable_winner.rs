@@ -1,6 +1,6 @@
 //! Followers that are a quorum by themselves escape a winner whose quorum port is blocked.
 
-use zablab_sim::{runs, script};
+use crate::support::play;
 
 /// tickTime in ms and initLimit.
 const TIMINGS: [(u64, u64); 4] = [(2000, 10), (2000, 2), (500, 8), (100, 10)];
@@ -16,10 +16,7 @@ fn escape(servers: u32, (tick_ms, init_limit): (u64, u64), late_ms: u64, seed: u
          block-port {servers} quorum\nstart {first}\nrun for {late_ms}ms\nstart 1\n\
          run until all(s in {quorum}: serving(s)) within {limit_ms}ms\n"
     );
-    let parsed = script::parse(&text).expect("the script is valid");
-    if let Err(error) = runs::play(&parsed, true) {
-        panic!("{error}\n{text}");
-    }
+    play(&text);
 }
 
 #[test]

@@ -3,16 +3,12 @@
 use serde_json::{Value, json};
 use zablab_sim::lab::Lab;
 
+use crate::support::respond;
+
 /// The pause ends in a timeout and an outage, which no event announces before they happen.
 const SCRIPT: &str = "zablab script 2\ngiven servers 3\ngiven established\n\
     c1: connect 1\nadvance 30s\nc1: create /a\nadvance 30s\npause 3\nadvance 40s\n\
     resume 3\nadvance 30s\ncrash 1\ncrash 2\nadvance 60s\n";
-
-fn respond(lab: &mut Lab, mut request: Value) -> Value {
-    request["v"] = json!(1);
-    request["id"] = json!(1);
-    serde_json::from_str(&lab.respond(&request).encode()).expect("a response is JSON")
-}
 
 fn frames_of(response: &Value) -> &[Value] {
     response["frames"].as_array().unwrap_or_else(|| panic!("no frames in {response}"))

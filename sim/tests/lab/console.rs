@@ -4,14 +4,11 @@ use zablab_sim::lab::Lab;
 use zablab_sim::lab::messages::{ExportFormat, Payload, Request, Source};
 use zablab_sim::simulation::console::{ConsoleEntry, ConsoleEntryKind, ConsoleHint};
 
-use super::{SCRIPT, act, ask, frames, open_lab, run_for, seek};
+use super::{SCRIPT, open_lab, run_for};
+use crate::support::{act, ask, export, frames, open, predicate_holds, seek};
 
 fn type_line(lab: &mut Lab, client: &str, line: &str) {
     act(lab, &format!("{client}: cli \"{}\"", line.replace('\\', "\\\\").replace('"', "\\\"")));
-}
-
-fn holds(lab: &mut Lab, predicate: &str) -> bool {
-    ask(lab, Request::Check { predicate: predicate.into() }).more == Payload::Value(true)
 }
 
 /// Runs a command until the prompt returns, and returns the text that its console printed.
@@ -19,7 +16,7 @@ fn run(lab: &mut Lab, client: &str, line: &str) -> String {
     let from = position(lab);
     type_line(lab, client, line);
     for _ in 0..400 {
-        if holds(lab, &format!("pending({client}) == 0")) {
+        if predicate_holds(lab, &format!("pending({client}) == 0")) {
             return printed_since(lab, client, from);
         }
         act(lab, "wait 1s");
@@ -130,14 +127,11 @@ fn queued_commands_survive_rewinding_links_and_scripts() {
     let whole = printed_since(&mut lab, "c1", 0);
     assert!(whole.contains("Created /a/b\none \"two\" # 3\n/a\n/a/b\n\nWATCHER::"), "{whole}");
     for format in [ExportFormat::Zlab, ExportFormat::Script] {
-        let Payload::Data(text) = ask(&mut lab, Request::Export { r#as: format }).more else {
-            panic!("the export has no data");
-        };
+        let text = export(&mut lab, format);
         let is_link = format == ExportFormat::Zlab;
         let source = if is_link { Source::Zlab(text) } else { Source::Played(text) };
-        let mut copy = Lab::new();
-        let length = ask(&mut copy, Request::Open(source)).view.length;
-        seek(&mut copy, 0, length);
+        let (mut copy, opened) = open(source);
+        seek(&mut copy, 0, opened.view.length);
         assert_eq!(printed_since(&mut copy, "c1", 0), whole);
     }
     seek(&mut lab, 0, middle);

@@ -30,8 +30,7 @@ fn exercise_of(done: Done) -> Exercise {
 }
 
 fn open(source: Source) -> (Lab, Exercise) {
-    let mut lab = Lab::new();
-    let done = ask(&mut lab, Request::Open(source));
+    let (lab, done) = super::open(source);
     (lab, exercise_of(done))
 }
 
@@ -43,8 +42,7 @@ fn computes_the_answer_and_keeps_it_in_the_link() {
     assert_eq!((exercise.answer.as_deref(), exercise.position), (Some("3"), 3));
     assert_eq!(open(Source::Link(exercise.link.clone())).1, exercise);
 
-    let mut lab = Lab::new();
-    let solution = ask(&mut lab, Request::Open(Source::Link(exercise.solution)));
+    let (mut lab, solution) = super::open(Source::Link(exercise.solution));
     assert_eq!(solution.more, Payload::Value(true));
     assert_eq!(exercise.reasons.last(), Some(&solution.view.position));
     assert!(exercise.reasons.len() > 1 && predicate_holds(&mut lab, "leads(3)"));

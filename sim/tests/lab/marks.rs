@@ -3,15 +3,11 @@
 use serde_json::{Value, json};
 use zablab_sim::lab::Lab;
 
+use crate::support::respond;
+
 /// The partition and the held messages take several steps for one move.
 const SCRIPT: &str = "zablab script 2\ngiven servers 3\nmark cold\nhold 1->2 *\nstart all\n\
     advance 1s\nmark question\npartition 3 from 1,2\nmark apart\nadvance 1s\nmark after\n";
-
-pub fn respond(lab: &mut Lab, mut request: Value) -> Value {
-    request["v"] = json!(1);
-    request["id"] = json!(1);
-    serde_json::from_str(&lab.respond(&request).encode()).expect("a response is JSON")
-}
 
 fn play(script: &str) -> Value {
     respond(&mut Lab::new(), json!({ "do": "open", "played": script }))

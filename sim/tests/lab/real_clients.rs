@@ -22,7 +22,8 @@ use zablab_sim::frames::{ClientFrame, ClientState, Frame, MessageOutcome};
 use zablab_sim::lab::messages::Request;
 
 use super::recorded_branches::{captions, open_recording};
-use super::{act, ask, predicate_holds, run_for, seek};
+use super::run_for;
+use crate::support::{act, ask, predicate_holds, seek};
 
 const SERVER: ServerId = ServerId(1);
 const ZOO_CFG: &str = "dataDir=data\nclientPort=2181\n";

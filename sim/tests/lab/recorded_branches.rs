@@ -13,13 +13,13 @@ use zablab_sim::lab::messages::{Done, ExportFormat, Request, Source};
 use zablab_sim::recorded::StopReason;
 use zablab_sim::trace_json;
 
-use super::{SCRIPT, act, ask, export, frames, lab_with_leader, predicate_holds, run_for, seek};
+use super::{SCRIPT, lab_with_leader, run_for};
+use crate::support::{act, ask, export, frames, open, predicate_holds, seek};
 
 const RECORDING: &[u8] = include_bytes!("../recordings/failover.zrec");
 
 fn feed_file(file: &[u8]) -> (Lab, Done) {
-    let mut lab = Lab::new();
-    ask(&mut lab, Request::Open(Source::Recording(String::new())));
+    let (mut lab, _) = open(Source::Recording(String::new()));
     let data = STANDARD.encode(file);
     let done =
         ask(&mut lab, Request::Feed { data, max_steps: 100_000, end: true, skip_frames: false });

@@ -1,7 +1,6 @@
 //! Tests of sites and of faults with a duration.
 
 use zablab_sim::simulation::fault::FaultEffect;
-use zablab_sim::{runs, script};
 
 use super::*;
 
@@ -20,14 +19,13 @@ fn fault_steps(frames: &[Frame]) -> Vec<(u64, String)> {
     frames.iter().filter(is_fault).map(|frame| (frame.at_us.0 / 1000, keys(frame))).collect()
 }
 
-fn play(text: &str) -> zablab_sim::World {
-    let played = runs::play(&script::parse(text).expect("the script parses"), true);
-    played.expect("the script passes").timeline.world().clone()
+fn world_after(script: &str) -> zablab_sim::World {
+    play(script).timeline.world().clone()
 }
 
 #[test]
 fn site_latencies_survive_healing() {
-    let world = play(&format!("{SITES}delay 1->3 2s\nheal\nstart all\n"));
+    let world = world_after(&format!("{SITES}delay 1->3 2s\nheal\nstart all\n"));
     let mut delays = Vec::new();
     for (_, link) in world.net().links() {
         let request =
@@ -60,21 +58,17 @@ fn invalid_sites_are_reported() {
 
 #[test]
 fn compound_faults_are_narrated_once_and_end_on_time() {
-    for (line, action, expected) in [
-        ("isolate site a for 1500ms", None, [(0, "cut.site.for"), (1500, "healed")]),
-        ("partition 1,3 from 2,4 for 1s", None, [(0, "cut.for"), (1000, "healed")]),
-        (
-            "power-off site b for 1s",
-            None,
-            [(0, "site.lost"), (1000, "started.empty started.empty")],
-        ),
-        ("pause 2 for 1s", None, [(0, "pause.for"), (1000, "resumed")]),
-        ("crash 2 for 1s", None, [(0, "crash.for"), (1000, "started.empty")]),
+    for (line, expected) in [
+        ("isolate site a for 1500ms", [(0, "cut.site.for"), (1500, "healed")]),
+        ("partition 1,3 from 2,4 for 1s", [(0, "cut.for"), (1000, "healed")]),
+        ("power-off site b for 1s", [(0, "site.lost"), (1000, "started.empty started.empty")]),
+        ("pause 2 for 1s", [(0, "pause.for"), (1000, "resumed")]),
+        ("crash 2 for 1s", [(0, "crash.for"), (1000, "started.empty")]),
     ] {
         let mut lab = open_lab(SITES);
         act(&mut lab, "start all");
         let mut frames = act(&mut lab, line).frames;
-        assert_eq!(frames.last().and_then(|it| it.action.as_deref()), action.or(Some(line)));
+        assert_eq!(frames.last().and_then(|it| it.action.as_deref()), Some(line));
         frames.extend(run_for(&mut lab, 1600).frames);
         assert_eq!(fault_steps(&frames), expected.map(|(ms, keys)| (ms, keys.to_owned())));
         let faults = frames.iter().rev().find_map(|frame| frame.faults.as_ref()).expect(line);
@@ -85,7 +79,7 @@ fn compound_faults_are_narrated_once_and_end_on_time() {
 #[test]
 fn overlapping_faults_last_until_the_last_one_ends() {
     let ends = |lines: &str| {
-        let world = play(&format!("{SITES}start all\n{lines}\n"));
+        let world = world_after(&format!("{SITES}start all\n{lines}\n"));
         world.temporary_effects().iter().map(|(_, end)| end.0 / 1000).collect::<Vec<_>>()
     };
     assert_eq!(ends("pause 1 for 5s\npause 1 for 2s"), [5000]);
@@ -100,10 +94,11 @@ fn overlapping_faults_last_until_the_last_one_ends() {
     ] {
         assert_eq!(ends(permanent), [0_u64; 0], "{permanent}");
     }
-    let world = play(&format!("{SITES}partition 1->2\npartition 1 from 2 for 1s\nrun for 2s\n"));
+    let world =
+        world_after(&format!("{SITES}partition 1->2\npartition 1 from 2 for 1s\nrun for 2s\n"));
     let blocked = world.net().blocked_links().map(|(from, to)| format!("{from}->{to}"));
     assert_eq!(blocked.collect::<Vec<_>>(), ["s1->s2"]);
-    let world = play(&format!("{SITES}c: connect 1\nc: pause for 3s\n"));
+    let world = world_after(&format!("{SITES}c: connect 1\nc: pause for 3s\n"));
     assert!(matches!(world.temporary_effects(), [(FaultEffect::Paused(_), MonoTime(3_000_000))]));
 }
 
@@ -124,9 +119,8 @@ fn temporary_faults_rewind_branch_and_export() {
     let trace = export(&mut lab, ExportFormat::Jsonl);
     let link = Source::Zlab(export(&mut lab, ExportFormat::Zlab));
     for source in [link, Source::Played(export(&mut lab, ExportFormat::Script))] {
-        let mut copy = Lab::new();
-        let length = ask(&mut copy, Request::Open(source)).view;
-        seek(&mut copy, length.branch, length.length);
+        let (mut copy, opened) = open(source);
+        seek(&mut copy, opened.view.branch, opened.view.length);
         assert_eq!(export(&mut copy, ExportFormat::Jsonl), trace);
     }
 }

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use zablab_sim::lab::Lab;
 
-use super::marks::respond;
+use crate::support::respond;
 
 /// The partition takes several steps for one move.
 const SCRIPT: &str = "zablab script 2\n# Lost leader\n# A remark.\ngiven servers 3\nstart all\n\

@@ -7,6 +7,7 @@ use zablab_sim::formats::zlab;
 use zablab_sim::{runs, script};
 
 use super::{case, edit};
+use crate::support::play;
 
 const PAXOS: &str = "zablab script 2\ngiven paxos acceptors 3\ngiven paxos proposers 2\n";
 
@@ -145,8 +146,7 @@ fn a_proposer_remembers_its_given_numbers_across_a_restart() {
             "{processes}given {state}\ncrash {proposer}\nstart {proposer}\n\
              {proposer}: prepare \"y\"\nadvance 1s\nexpect promised(A2) == 5"
         );
-        let played = runs::play(&script::parse(&text).expect("valid"), true);
-        played.unwrap_or_else(|error| panic!("{error}\n{text}"));
+        play(&text);
     }
 }
 

@@ -7,11 +7,11 @@ use proptest::sample::select;
 use zablab_core::trace::{Event, SyncMode};
 use zablab_core::types::ServerId;
 use zablab_sim::lab::editor::messages::{Change, Scenario};
-use zablab_sim::runs::play;
-use zablab_sim::script::parse;
+
 use zablab_sim::{EventKind, Host};
 
 use super::{case, edit};
+use crate::support::play;
 
 /// The epoch and counter of a last zxid.
 type Last = (u32, u32);
@@ -43,9 +43,7 @@ fn whole_logs(rows: &[Last]) -> String {
 
 /// Returns the leader, and the modes of all synchronizations.
 fn outcome(script: &str, commands: &str) -> (Vec<Host>, Vec<(ServerId, SyncMode)>) {
-    let text = format!("{script}{commands}");
-    let played =
-        play(&parse(&text).expect("valid"), true).unwrap_or_else(|it| panic!("{it}\n{text}"));
+    let played = play(&format!("{script}{commands}"));
     let (mut leaders, mut modes) = (Vec::new(), Vec::new());
     for event in &played.events {
         if let EventKind::Core(Event::SyncChosen { learner, mode, .. }) = &event.what {

@@ -2,10 +2,9 @@
 
 use zablab_core::types::ServerId;
 use zablab_sim::lab::editor::messages::{Change, Scenario};
-use zablab_sim::runs::play;
-use zablab_sim::script::parse;
 
 use super::{case, edit};
+use crate::support::play;
 
 const ENSEMBLE: &str = "zablab script 2\ngiven servers 3\n\nstart all\n";
 const PAXOS: &str = "zablab script 2\ngiven paxos acceptors 3\ngiven paxos proposers 2\n";
@@ -42,7 +41,7 @@ fn logs(scenario: &Scenario) -> [serde_json::Value; 3] {
 fn assert_holds(scenario: &Scenario, more: &str) {
     let text = format!("{}{more}", scenario.script);
     assert_eq!(scenario.diagnostics, [], "{text}");
-    play(&parse(&text).expect("valid"), true).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    play(&text);
 }
 
 #[test]

@@ -1,22 +1,14 @@
 //! The output and exit codes of `zablab-sim replay` for a recording.
 
-use std::path::Path;
-use std::process::Command;
-
 use serde_json::Value;
 
 use super::damage::diverging_records;
 use super::{encode, fixture};
+use crate::support::{save, simulator};
 
 /// Replays a file, and returns the exit code, standard output and standard error.
 fn run(name: &str, file: &[u8], flags: &[&str]) -> (Option<i32>, String, String) {
-    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
-    std::fs::write(&path, file).expect("the file is written");
-    let mut command = Command::new(env!("CARGO_BIN_EXE_zablab-sim"));
-    let output =
-        command.arg("replay").args(flags).arg(path).output().expect("the simulator starts");
-    let text = |bytes| String::from_utf8(bytes).expect("the output is UTF-8");
-    (output.status.code(), text(output.stdout), text(output.stderr))
+    simulator(&[&["replay"][..], flags, &[&*save(name, file)]].concat())
 }
 
 #[test]

@@ -4,14 +4,11 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use zablab_sim::frames::Frame;
 use zablab_sim::lab::Lab;
-use zablab_sim::lab::messages::{Done, FramesRequest, ProblemKind, RecordingView, Request, Source};
+use zablab_sim::lab::messages::{FramesRequest, ProblemKind, RecordingView, Request, Source};
 use zablab_sim::recorded::StopReason;
 
 use super::{fixture, replay};
-
-fn ask(lab: &mut Lab, request: Request) -> Done {
-    lab.handle(request).unwrap_or_else(|problem| panic!("{problem:?}"))
-}
+use crate::support::{act, ask, seek};
 
 fn open() -> Lab {
     let mut lab = Lab::new();
@@ -89,11 +86,11 @@ fn the_recording_grows_while_a_branch_is_simulated() {
     let mut lab = open();
     let (_, half) = feed(&mut lab, first, 1000, false);
     assert_eq!(half.stop, None);
-    ask(&mut lab, Request::Seek { branch: 0, position: half.length, forget: false });
+    seek(&mut lab, 0, half.length);
     let until_us = half.until_us.plus_ms(5000);
     let idle = ask(&mut lab, Request::Advance { until_us, max_steps: 100, abridge_from: None });
     assert!(idle.frames.is_empty(), "the recorded branch is never simulated");
-    ask(&mut lab, Request::Act { line: "crash 1".into(), at_us: None });
+    act(&mut lab, "crash 1");
     let before =
         ask(&mut lab, Request::Advance { until_us, max_steps: 100, abridge_from: None }).view;
 
@@ -117,8 +114,8 @@ fn only_real_processes_have_a_pid() {
     };
     let real = process(&frames).expect("server 1 starts");
     assert!(real.pid.is_some() && real.port > 0);
-    ask(&mut lab, Request::Seek { branch: 0, position: view.length / 2, forget: false });
-    let branch = ask(&mut lab, Request::Act { line: "pause 2".into(), at_us: None });
+    seek(&mut lab, 0, view.length / 2);
+    let branch = act(&mut lab, "pause 2");
     let simulated = process(&branch.frames).expect("server 1 becomes simulated");
     assert_eq!((simulated.port, simulated.pid), (real.port, None));
 }

@@ -11,6 +11,7 @@ use zablab_sim::{EventKind, Host};
 
 use super::damage::started_server;
 use super::{decode, encode, fixture, released_directory, replay};
+use crate::support::respond;
 
 /// What the lab appended to `standalone` before there were windows: `crash all` after 20 steps.
 const OLD_BRANCHES: &str = "\
@@ -18,10 +19,8 @@ const OLD_BRANCHES: &str = "\
     jcsRF9SWIc5KTfCddN6993ZPyrBjT/k6YQJTWID3dbABNsIm2Ax7MPIs5kIgFEIiNEIkVEImdEqn93cdOqVT\
     OqVTOqVTOqULdIEuqFtqzLa52K4Cnf4j1lre8IgX1Dur8dzA3upZKoRfbPd35mlj6EcdvJ9tTf3qft8pBdz2";
 
-fn ask(lab: &mut Lab, mut request: Value) -> Value {
-    (request["v"], request["id"]) = (1.into(), 1.into());
-    let response = lab.respond(&request).encode();
-    let response: Value = serde_json::from_str(&response).expect("the response is JSON");
+fn ask(lab: &mut Lab, request: Value) -> Value {
+    let response = respond(lab, request);
     assert_eq!(response["ok"], true, "{response}");
     response
 }
