@@ -11,12 +11,6 @@ use crate::simulation::link::{Link, Segment};
 use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::simulation::world::World;
 
-pub(super) fn half_connections(world: &World) -> impl Iterator<Item = (HalfConnectionId, &Link)> {
-    world.net().links().flat_map(|(id, link)| {
-        [Side::Opener, Side::Acceptor].map(|to| (HalfConnectionId { link: id, to }, link))
-    })
-}
-
 pub(super) fn held_messages(world: &World) -> Vec<MessageId> {
     let mut ids = Vec::new();
     for (id, link) in world.net().links() {
@@ -35,13 +29,13 @@ pub(super) fn held_messages(world: &World) -> Vec<MessageId> {
 
 /// Returns true if any message is in flight, even a held one.
 pub(crate) fn has_messages_in_flight(world: &World) -> bool {
-    half_connections(world).any(|(lane, link)| {
+    world.net().half_connections().any(|(lane, link)| {
         link.in_flight(lane.to).any(|item| matches!(item.cargo, Segment::Message(_)))
     })
 }
 
 pub(super) fn in_flight_messages(world: &World) -> Vec<MessageFrame> {
-    let items = half_connections(world).flat_map(|(lane, link)| {
+    let items = world.net().half_connections().flat_map(|(lane, link)| {
         link.in_flight(lane.to).filter_map(move |item| message_frame(world, link, lane, item.seq))
     });
     items.collect()

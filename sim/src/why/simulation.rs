@@ -6,7 +6,7 @@ use zablab_core::types::MonoTime;
 use super::observations::{Observations, Stopwatch};
 use crate::runs::runner::{SchedulingState, ScriptScheduler};
 use crate::script::syntax::actions::ClientNames;
-use crate::script::syntax::ast::{Command, Given, Line, Script};
+use crate::script::syntax::ast::{Given, Script};
 use crate::script::{ActionTarget, Failure, InitialState, MessageRules, ScratchRun};
 use crate::simulation::ids::ClientId;
 use crate::simulation::step::Step;
@@ -24,12 +24,7 @@ pub(super) struct Simulation {
 
 impl Simulation {
     pub(super) fn new(given: &[Given]) -> Result<Simulation, Failure> {
-        let line = |given: &Given| Line {
-            number: 1,
-            command: Command::Given(given.clone()),
-            expected: None,
-        };
-        let script = Script { lines: given.iter().map(line).collect() };
+        let script = Script::of_run(given, []);
         let initial = InitialState::new(&script).map_err(|(_, error)| error)?;
         let scheduler = ScriptScheduler::new(initial.chooser, initial.given.seed);
         let mut world = World::new(initial.given, initial.bugs)?;

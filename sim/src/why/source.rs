@@ -5,8 +5,7 @@ use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::RecordedRun;
 use crate::runs::runner::play_leniently;
 use crate::runs::saved_run::moves_to_cursor;
-use crate::script::syntax::ast::Given;
-use crate::script::syntax::ast::{Command, Line, Script};
+use crate::script::syntax::ast::{Command, Given, Script};
 use crate::script::{Action, Failure, InitialState};
 
 /// A run that can be repeated with changes.
@@ -53,14 +52,8 @@ impl Source {
     /// Creates a planner whose clients keep their ids when an action that names them is left out.
     pub(super) fn into_planner(self) -> Result<Planner, Failure> {
         let Source { mut given, moves } = self;
-        let settings = given.iter().map(|(_, setting)| Command::Given(setting.clone()));
-        let actions = moves.iter().filter_map(|(_, next)| match next {
-            Move::Act(action) => Some(Command::Act(action.clone())),
-            Move::Auto(_) | Move::Step(_) => None,
-        });
-        let lines =
-            settings.chain(actions).map(|command| Line { number: 1, command, expected: None });
-        let script = Script { lines: lines.collect() };
+        let settings: Vec<Given> = given.iter().map(|(_, setting)| setting.clone()).collect();
+        let script = Script::of_run(&settings, moves.iter().filter_map(|(_, next)| next.action()));
         let clients = InitialState::new(&script).map_err(|(_, error)| error)?.clients;
 
         given.retain(|(_, setting)| !matches!(setting, Given::Clients(_)));

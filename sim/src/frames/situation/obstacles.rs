@@ -3,7 +3,6 @@
 use zablab_core::process::PortKind;
 use zablab_core::types::ServerId;
 
-use crate::frames::messages::half_connections;
 use crate::frames::overview::EnsembleFrame;
 use crate::frames::sentence::{Decimal, Group, Sentence, Statement, StopCause};
 use crate::frames::snapshot_work::snapshot_time;
@@ -145,7 +144,7 @@ impl<'a> Obstacles<'a> {
 
         for (from, to) in [(host, peer), (peer, host)] {
             let is_held = self.scene.has_holds
-                && half_connections(self.scene.world).any(|(half, link)| {
+                && self.scene.world.net().half_connections().any(|(half, link)| {
                     let ends = (link.end(half.to.other()).host, link.end(half.to).host);
                     link.port == port && ends == (from, to) && link.has_held_messages(half.to)
                 });

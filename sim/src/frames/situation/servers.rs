@@ -12,7 +12,6 @@ use super::{Relevance, Wait, explain_loop, explain_quorum_rule};
 use crate::frames::ensemble::{is_own_quorum, is_quorum};
 use crate::frames::faults::is_running;
 use crate::frames::frame::{QuorumSlotState, ServerState};
-use crate::frames::messages::half_connections;
 use crate::frames::quorum_progress::proposed_voters;
 use crate::frames::sentence::Sentence;
 use crate::frames::step_context::StepContext;
@@ -44,7 +43,7 @@ pub(super) fn explain(sid: ServerId, obstacles: &mut Obstacles<'_>) -> Option<Wa
 
 /// Returns true if nothing is about to arrive on a server's connections to a kind of port.
 fn is_quiet(world: &World, sid: ServerId, port: PortKind) -> bool {
-    half_connections(world).all(|(half, link)| {
+    world.net().half_connections().all(|(half, link)| {
         let is_own = [link.opener.host, link.acceptor.host].contains(&Host::Server(sid));
         let (from, to) = (link.end(half.to.other()).host, link.end(half.to).host);
         let is_stopped = || world.net().is_link_blocked(from, to) || world.net().is_paused(to);
@@ -54,7 +53,7 @@ fn is_quiet(world: &World, sid: ServerId, port: PortKind) -> bool {
 
 /// Returns true if a notification is on its way to a host over a link without faults.
 fn has_prompt_vote(world: &World, to: Host) -> bool {
-    half_connections(world).any(|(half, link)| {
+    world.net().half_connections().any(|(half, link)| {
         let net = world.net();
         let from = link.end(half.to.other()).host;
         (link.port, link.end(half.to).host) == (PortKind::Election, to)
