@@ -208,6 +208,10 @@ impl ReplyChecker {
             self.misdirected.insert((session, txn.zxid));
             return;
         }
+        // The server cannot know that the session has moved, but the client no longer listens.
+        if has_same_xid && txn.origin.is_some_and(|it| it.connection > write.connection) {
+            return;
+        }
 
         let zxid = txn.zxid;
         let why = format!(
