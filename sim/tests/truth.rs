@@ -74,8 +74,8 @@ const REGRESSIONS: &[(&str, &str)] = &[
     ),
     (
         "phase.write.unproposed",
-        "given established\nc1: connect 3 timeout 40s\nadvance 1s\nhold c1->3 *\n\
-         c1: create /a\nc1: disconnect\nisolate 3\nadvance 11s",
+        "given established\nc1: connect 1 timeout 40s\nadvance 1s\npause 3\n\
+         c1: create /a\nadvance 12s",
     ),
     (
         "phase.write.undelivered",

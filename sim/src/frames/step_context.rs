@@ -96,7 +96,10 @@ impl PreviousState {
 impl StepContext<'_> {
     /// Returns the departure from ZooKeeper that has taken effect on the event's host in this step.
     pub(super) fn departure(&self, event: &TraceEvent) -> Option<Departure> {
-        self.world.history().departures.in_step(event.host?)
+        // A server that resumes reads such a report in the same step in which it does much else.
+        let is_receipt = matches!(event.what, EventKind::Core(Event::PacketReceived { .. }));
+        let departure = self.world.history().departures.in_step(event.host?);
+        departure.filter(|it| *it != Departure::EarlyTouch || is_receipt)
     }
 
     /// Iterates over the core's trace events on a host, in order.

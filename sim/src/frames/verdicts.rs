@@ -32,9 +32,9 @@ pub(super) fn settled_writes(scene: &StepContext<'_>) -> Vec<Statement> {
                     Sentence::WriteLost { op, zxid, leader }
                 }
             }
-            _ if !world.is_lost(write) => Sentence::WriteNeverProposed { op },
             _ => match write.abandoned_at() {
-                Some((server, _)) => Sentence::WriteDropped { op, server },
+                Some((server, _)) if world.is_lost(write) => Sentence::WriteDropped { op, server },
+                Some(_) => Sentence::WriteNeverProposed { op },
                 None => Sentence::WriteUndelivered { op },
             },
         };

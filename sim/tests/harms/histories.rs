@@ -154,3 +154,18 @@ fn an_outage_names_the_snapshots_that_it_waits_for() {
         assert!(account.contains(part), "{account}");
     }
 }
+
+#[test]
+fn an_expiry_lasts_until_its_znode_is_deleted() {
+    let faults = "c1: create /e \"x\" ephemeral; advance 1s; stall-requests 3 for 25s; \
+                  c1: pause for 14s; advance 40s";
+    let account = account_in(&explain_kind(&script_of(&[START, faults]), "session-expired"));
+    assert!(account.contains("applies the end of C1's session"), "{account}");
+}
+
+#[test]
+fn an_expiry_after_a_pause_does_not_cite_the_reports_that_waited() {
+    let client = "c3: connect 1 timeout 5s; advance 1s; pause 3 for 8s; advance 25s";
+    let output = why_command(&script_of(&[START, client]), &[]).1;
+    assert!(output.contains("no heartbeat before") && !output.contains("own rule"), "{output}");
+}

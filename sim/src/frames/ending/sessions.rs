@@ -69,11 +69,11 @@ fn describe(state: &State<'_>, lost: &LostSession) -> Option<EndingFrame> {
     }
 
     let onset = MonoTime(lost.at.0.saturating_sub(u64::from(lost.timeout_ms) * 1000));
-    let ending = EndingFrame::event(
-        HarmKind::SessionExpired,
-        &client.host.to_string(),
-        harm.at(client.host),
-        lost.at,
-    );
+    // A client can learn of the expiry long before its znodes are deleted.
+    let end = deleted.and(lost.committed_at).unwrap_or(lost.at);
+    let subject = client.host.to_string();
+    let ending =
+        EndingFrame::new(HarmKind::SessionExpired, &subject, harm.at(client.host), lost.at)
+            .until(end);
     Some(EndingFrame { has_passed, onset, ..ending.explained_by(mechanism) })
 }

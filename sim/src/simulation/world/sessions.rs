@@ -78,6 +78,11 @@ impl World {
                 );
             }
         }
+        for lost in &mut self.history.sessions.lost {
+            if lost.committed_at.is_none() && self.committed.is_expired(lost.session) {
+                lost.committed_at = Some(self.now);
+            }
+        }
 
         if std::mem::take(&mut self.history.sessions.has_new_pause) {
             let ids: Vec<ClientId> = self.history.sessions.contacts.keys().copied().collect();
@@ -304,6 +309,7 @@ impl World {
             session: view.session,
             timeout_ms: view.timeout_ms,
             at: self.now,
+            committed_at: None,
             timeout,
             holdings: self.holdings(id, view.session),
             ephemeral: ephemerals().next().cloned(),

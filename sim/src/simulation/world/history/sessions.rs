@@ -52,6 +52,8 @@ pub(crate) struct LostSession {
     pub(crate) timeout_ms: u32,
     /// When the expiry was committed or the client was notified, whichever came first.
     pub(crate) at: MonoTime,
+    /// When the expiry was committed, if it has been.
+    pub(crate) committed_at: Option<MonoTime>,
     /// `None` if the client has reached a server that did not know the session.
     pub(crate) timeout: Option<Timeout>,
     /// What depended on the session until it ended.
