@@ -73,7 +73,7 @@ function randomAction(dice: Dice, servers: number, down: Set<number>): string {
 test("on random runs, the stage, the caption and the band agree in every frame", async ({
   lab,
 }) => {
-  const { page, close } = await lab.open({ route: "#/lab", size: LAPTOP });
+  const { page } = await lab.open({ route: "#/lab", size: LAPTOP });
   await page.locator("[data-row]").first().waitFor();
   await page.getByRole("button", { name: "Show the rule" }).click();
   await page.evaluate(`window.disagreements = ${String(disagreements)}`);
@@ -115,7 +115,6 @@ test("on random runs, the stage, the caption and the band agree in every frame",
     for (const pane of panes) shown.add(pane);
   }
   expect([...shown]).toEqual(expect.arrayContaining(["logs", "tally", "comparison", "rule"]));
-  await close();
 });
 
 async function expectInView(locator: Locator, count = 1): Promise<void> {
@@ -137,7 +136,7 @@ async function expectInView(locator: Locator, count = 1): Promise<void> {
 }
 
 test("a laptop shows the servers, all logs, the tally and its rule together", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/lab", size: LAPTOP });
+  const { page } = await lab.open({ calm: true, route: "#/lab", size: LAPTOP });
   await opened(page);
   expect(await page.locator("[data-line]").count()).toBe(0);
   await page.getByRole("button", { name: "Show the rule" }).click();
@@ -171,13 +170,12 @@ test("a laptop shows the servers, all logs, the tally and its rule together", as
   await expectInView(page.locator("[data-pane]:not([data-pane=rule])"));
   await page.reload();
   await page.getByRole("button", { name: "Hide the rule" }).waitFor();
-  await close();
 });
 
 test("on a laptop, a partition leaves the servers large, and the inspector leaves them in place", async ({
   lab,
 }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/lab", size: LAPTOP });
+  const { page } = await lab.open({ calm: true, route: "#/lab", size: LAPTOP });
   await opened(page);
   const clients = ["c1: connect 1", "c2: connect 2", "advance 1s"];
   await prepare(page, "given established", ...clients, "isolate 3", "advance 1s");
@@ -191,7 +189,6 @@ test("on a laptop, a partition leaves the servers large, and the inspector leave
   await page.getByRole("tab", { name: "Events" }).waitFor();
   expect(await page.locator("[data-band]").count()).toBe(0);
   expect(await server.boundingBox()).toEqual(box);
-  await close();
 });
 
 const places = (page: Page): Promise<unknown> =>
@@ -202,7 +199,7 @@ const places = (page: Page): Promise<unknown> =>
 test.for(["desktop", "phone"] as const)(
   "on a %s, no panel moves when the caption becomes an ending",
   async (size, { lab }) => {
-    const { page, close } = await lab.open({ calm: true, route: "#/lab", size: SIZES[size] });
+    const { page } = await lab.open({ calm: true, route: "#/lab", size: SIZES[size] });
     await page.locator("[data-transcript]").waitFor();
     const before = await places(page);
     await page.evaluate(async () => {
@@ -213,6 +210,5 @@ test.for(["desktop", "phone"] as const)(
     await page.locator("[data-ending]").waitFor();
     await page.getByRole("button", { name: "Why?" }).waitFor();
     expect(await places(page)).toEqual(before);
-    await close();
   },
 );

@@ -66,7 +66,7 @@ async function move(
 }
 
 test.for(PLAYED)("$id can be solved with the keyboard alone", async ({ id, moves }, { lab }) => {
-  const { page, close } = await lab.open({ route: `#/challenge/${id}` });
+  const { page } = await lab.open({ route: `#/challenge/${id}` });
   await settle(page);
   await picture(page, `challenge-${id}-1-start`);
   for (const line of moves) {
@@ -87,14 +87,13 @@ test.for(PLAYED)("$id can be solved with the keyboard alone", async ({ id, moves
   await press(page, page.getByRole("link", { name: "Course", exact: true }));
   await press(page, page.getByRole("button", { name: "Drills and challenges" }));
   await expect.poll(() => page.locator(`[data-course-item=${id}]`).innerText()).toContain("Done");
-  await close();
 });
 
 test("on a phone, a failed attempt is explained and refunded, and a wrong rule is refuted", async ({
   lab,
 }) => {
   const route = "#/challenge/ack-before-fsync";
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     route,
     size: SIZES.phone,
     language: "zh-CN",
@@ -128,5 +127,4 @@ test("on a phone, a failed attempt is explained and refunded, and a wrong rule i
   expect(await page.locator("[data-evidence]").innerText()).toContain("3个反例");
   await picture(page, "challenge-phone-5-right");
   expect(await sideways(page, "nothing")).toEqual([]);
-  await close();
 });

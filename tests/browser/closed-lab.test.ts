@@ -6,7 +6,7 @@ import { test } from "./fixtures";
 import { waitFor } from "./harness";
 
 test("the lab of a page that was left can be read, and does not play again", async ({ lab }) => {
-  const { page, close } = await lab.open({ route: "#/start" });
+  const { page } = await lab.open({ route: "#/start" });
   await waitFor(page, () => Reflect.get(window, "zablabDoor")?.lab.picture);
   await page.evaluate(() => (window.location.hash = "#/pieces"));
   await page.getByRole("heading", { name: "Legend" }).waitFor();
@@ -18,5 +18,4 @@ test("the lab of a page that was left can be read, and does not play again", asy
     return { position: lab.picture?.cursor.position, playing: lab.playing };
   });
   expect(after).toEqual({ position: 0, playing: false });
-  await close();
 });

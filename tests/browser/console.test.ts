@@ -10,7 +10,7 @@ const printed = (page: Page, text: string): Promise<void> =>
   page.getByRole("log").getByText(text).last().waitFor();
 
 test("a first-time visitor follows a tutorial with two clients", async ({ lab }) => {
-  const { page, requests, close } = await lab.open({ calm: true, greeted: true });
+  const { page, requests } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   const button = page.getByRole("button", { name: "Console", exact: true });
   await button.waitFor();
@@ -43,12 +43,11 @@ test("a first-time visitor follows a tutorial with two clients", async ({ lab })
   await page.getByRole("log").getByText("NodeDataChanged").waitFor({ state: "detached" });
   await page.getByRole("button", { name: "Collapse the console" }).click();
   await button.and(page.locator(":focus")).waitFor();
-  await close();
 });
 
 test("a phone completes and sends a command in Chinese", async ({ lab }) => {
   const reader = { calm: true, greeted: true, size: SIZES.phone, language: "zh-CN" } as const;
-  const { page, close } = await lab.open(reader);
+  const { page } = await lab.open(reader);
   await opened(page);
   await page.getByRole("button", { name: "控制台", exact: true }).tap();
   await page.getByRole("textbox", { name: "C1的zkCli命令" }).fill("getA");
@@ -58,5 +57,4 @@ test("a phone completes and sends a command in Chinese", async ({ lab }) => {
   await page.getByRole("button", { name: "发送" }).tap();
   await printed(page, "Node does not exist: /missing");
   await picture(page, "console-phone");
-  await close();
 });

@@ -80,7 +80,7 @@ const labelDefects = (page: Page): Promise<string[]> =>
   });
 
 test("the keyboard moves through time, injects faults and sends requests", async ({ lab }) => {
-  const { page, close } = await visit(lab, {}, ...ACKING);
+  const { page } = await visit(lab, {}, ...ACKING);
   const press = async (...keys: string[]): Promise<void> => {
     for (const key of keys) await page.keyboard.press(key);
   };
@@ -191,11 +191,10 @@ test("the keyboard moves through time, injects faults and sends requests", async
   await page.locator("[aria-live]", { hasText: caption }).waitFor();
   await press("/");
   await page.getByRole("tabpanel", { name: "Space-time" }).locator("input:focus").waitFor();
-  await close();
 });
 
 test("the mouse adds a client, causes an outage and measures it", async ({ lab }) => {
-  const { page, close } = await visit(lab, {}, ...SERVING.slice(0, 2));
+  const { page } = await visit(lab, {}, ...SERVING.slice(0, 2));
 
   // There is no client yet.
   await card(page, 2).click({ position: { x: 30, y: 30 } });
@@ -279,13 +278,12 @@ test("the mouse adds a client, causes an outage and measures it", async ({ lab }
   await page.locator("[data-partition]").first().click();
   await acting(page, () => action(page, "heal").click());
   expect(await blockedLinks(page)).toBe("");
-  await close();
 });
 
 test("a phone offers the same actions in Chinese, beside the selection and on screen", async ({
   lab,
 }) => {
-  const { page, close } = await visit(
+  const { page } = await visit(
     lab,
     { size: SIZES.phone, language: "zh-CN", theme: "dark" },
     ...PROPOSING,
@@ -343,13 +341,12 @@ test("a phone offers the same actions in Chinese, beside the selection and on sc
   await page.evaluate(() => window.zablab.lab.player.runUntilQuiet());
   expect(await labelDefects(page)).toEqual([]);
   await picture(page, "controls-phone");
-  await close();
 });
 
 test("playback pauses before a held message is lost, and resumes when it is released", async ({
   lab,
 }) => {
-  const { page, close } = await visit(lab, {}, ...PROPOSING);
+  const { page } = await visit(lab, {}, ...PROPOSING);
   const proposal = (await state(page)).flights.find(({ kind }) => kind === "PROPOSAL")?.id;
   await page.locator(`[data-message="${proposal}"]`).click();
   await acting(page, () => action(page, "hold").click());
@@ -362,14 +359,12 @@ test("playback pauses before a held message is lost, and resumes when it is rele
   await page.getByText("the held message may be lost").waitFor();
   await action(page, "release").click();
   await button(page, "Pause playback").waitFor();
-  await close();
 });
 
 test("the focus returns to the server when its selected message arrives", async ({ lab }) => {
-  const { page, close } = await visit(lab, {}, ...ACKING);
+  const { page } = await visit(lab, {}, ...ACKING);
   for (const key of ["1", "ArrowDown", "Enter"]) await page.keyboard.press(key);
   await action(page, "hold").and(page.locator(":focus")).waitFor();
   await page.evaluate(() => window.zablab.lab.player.runUntilQuiet());
   await card(page, 1).and(page.locator(":focus")).waitFor();
-  await close();
 });

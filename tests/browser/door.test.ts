@@ -11,7 +11,7 @@ const says = (page: Page, text: RegExp): Promise<void> =>
   page.getByRole("status").filter({ hasText: text }).waitFor();
 
 test("a first visit plays a write, and a later one opens the lab", async ({ lab }) => {
-  const { page, close } = await lab.open();
+  const { page } = await lab.open();
   await says(page, /asks the others to store pink/);
   const isDone = () => page.getByText("All three servers have pink.").isVisible();
   expect(await runUntil(page, isDone, 7_000)).toBe(true);
@@ -22,11 +22,10 @@ test("a first visit plays a write, and a later one opens the lab", async ({ lab 
   await page.getByRole("slider").waitFor();
   await page.goto(`${lab.url}?lang=en`);
   await page.getByRole("slider").waitFor();
-  await close();
 });
 
 test("a click crashes and restarts, and the keyboard cuts off a server", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true });
+  const { page } = await lab.open({ calm: true });
   await says(page, /All three servers have pink/);
   await page.locator("button[data-host=s3]").click();
   await says(page, /Server 3 is down, but the other two have pink/);
@@ -38,11 +37,10 @@ test("a click crashes and restarts, and the keyboard cuts off a server", async (
   await says(page, /Server 1 is cut off/);
   await page.getByRole("button", { name: "Reconnect" }).press("Enter");
   await says(page, /Server 1 has caught up/);
-  await close();
 });
 
 test("a finger cuts the network", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, size: SIZES.phone });
+  const { page } = await lab.open({ calm: true, size: SIZES.phone });
   await says(page, /All three servers have pink/);
   await page.getByText("Tap a server to crash it").waitFor();
   expect(await clipped(page)).toEqual([]);
@@ -57,5 +55,4 @@ test("a finger cuts the network", async ({ lab }) => {
     await session.send("Input.dispatchTouchEvent", { type, touchPoints: [{ x, y }] });
   await session.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
   await says(page, /Server 3 is cut off/);
-  await close();
 });

@@ -18,7 +18,7 @@ function saveData(): void {
 }
 
 test("with Save-Data, a story downloads only what it uses", async ({ lab }) => {
-  const { page, requests, close } = await lab.open({
+  const { page, requests } = await lab.open({
     route: STORY,
     keeps: true,
     prepare: async (page) => void (await page.addInitScript(saveData)),
@@ -30,7 +30,6 @@ test("with Save-Data, a story downloads only what it uses", async ({ lab }) => {
     (await navigator.serviceWorker.getRegistration()) !== undefined;
   expect(await page.evaluate(hasWorker)).toBe(false);
   expect(new Set(requests).size).toBeLessThanOrEqual(REQUESTS_MAX);
-  await close();
 });
 
 test(
@@ -39,7 +38,7 @@ test(
   async ({ browser }) => {
     // Under this path, the server forbids the browser's own cache.
     const lab = await serveLab(browser, "/zab/");
-    const { page, close } = await lab.open({ route: STORY, keeps: true, calm: true });
+    const { page } = await lab.open({ route: STORY, keeps: true, calm: true });
     await waitFor(page, () => navigator.serviceWorker.controller);
     await lab.close();
 
@@ -51,6 +50,5 @@ test(
       for await (const stop of picturesOf(page, tour)) shown.push(stop);
       expect(shown, tour.name).not.toEqual([]);
     }
-    await close();
   },
 );

@@ -17,7 +17,7 @@ async function runAndCheck(page: Page, predicate: string): Promise<boolean> {
 }
 
 test("the table and the script are one document, and errors offer their fix", async ({ lab }) => {
-  const { page, close, requests } = await lab.open({
+  const { page, requests } = await lab.open({
     calm: true,
     greeted: true,
   });
@@ -58,11 +58,10 @@ test("the table and the script are one document, and errors offer their fix", as
   await page.getByRole("tab", { name: "Script" }).click();
   await script.getByText("# My comment").waitFor();
   await script.getByText("# crash 4").waitFor();
-  await close();
 });
 
 test("the form takes diverged logs and the state of acceptors", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, greeted: true });
+  const { page } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   await button(page, "Edit").click();
   for (const [index, zxid] of ["0x600000002", "<5,3>", "6:2"].entries()) {
@@ -80,11 +79,10 @@ test("the form takes diverged logs and the state of acceptors", async ({ lab }) 
   await page.keyboard.press("Enter");
   await page.getByRole("status").getByText("A proposal number has only one value").waitFor();
   expect(await axeFindings(page)).toEqual([]);
-  await close();
 });
 
 test("the form adds no client, and asks what a number means", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, greeted: true });
+  const { page } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   await button(page, "Edit").click();
   const zxid = page.getByLabel("S1 Last zxid");
@@ -115,11 +113,10 @@ test("the form adds no client, and asks what a number means", async ({ lab }) =>
   await expect.poll(() => page.getByLabel("A1 Accepted value").inputValue()).toBe("7");
   await page.getByRole("switch", { name: /^Peers/ }).click();
   await expect.poll(() => page.getByLabel("A2 Promised number").inputValue()).toBe("3·A2");
-  await close();
 });
 
 test("replacing highlighted text does not violate the content security policy", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, greeted: true });
+  const { page } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   await button(page, "Edit").click();
   await page.getByRole("tab", { name: "Script" }).click();
@@ -148,11 +145,10 @@ test("replacing highlighted text does not violate the content security policy", 
   await page.keyboard.insertText("选");
   await expect.poll(lines).toEqual(["选"]);
   await devTools.detach();
-  await close();
 });
 
 test("highlighting follows a change above the visible lines", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, greeted: true });
+  const { page } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   await button(page, "Edit").click();
   await page.getByRole("tab", { name: "Script" }).click();
@@ -169,7 +165,6 @@ test("highlighting follows a change above the visible lines", async ({ lab }) =>
   });
   await page.keyboard.type(" ");
   expect(await lastKeyword.allTextContents()).toEqual(["heal"]);
-  await close();
 });
 
 test("a zoo.cfg and sites set up an established ensemble on a phone, in Chinese", async ({
@@ -181,7 +176,7 @@ test("a zoo.cfg and sites set up an established ensemble on a phone, in Chinese"
     language: "zh-CN",
     size: SIZES.phone,
   } as const;
-  const { page, close } = await lab.open(reader);
+  const { page } = await lab.open(reader);
   await opened(page);
   await button(page, "编辑").click();
   await page
@@ -196,5 +191,4 @@ test("a zoo.cfg and sites set up an established ensemble on a phone, in Chinese"
   await button(page, "运行").click();
   await waitFor(page, () => window.zablab.lab.source?.includes("given latency dc1 dc2 30ms"));
   expect(await runAndCheck(page, "leads(2) and role(3) == OBSERVING")).toBe(true);
-  await close();
 });

@@ -56,7 +56,7 @@ test("the embed code shows the shared step, lets the page scroll, and ignores ot
   const line = await pasted();
   await teacher.close();
 
-  const { page, close } = await slides(line);
+  const { page } = await slides(line);
   const frame = page.frameLocator("iframe");
   await frame.locator("button[data-host=s3]").waitFor();
   const position = () => frame.locator("main").evaluate(() => window.zablab.lab.cursor.position);
@@ -76,14 +76,11 @@ test("the embed code shows the shared step, lets the page scroll, and ignores ot
   await page.mouse.wheel(0, 200);
   await expect.poll(() => page.evaluate(() => window.scrollY)).toBeGreaterThan(0);
   expect(await page.evaluate(() => received)).toEqual([]);
-  await close();
 });
 
 test("the released commands and messages work in the embed of a story", async () => {
   const address = `${host.url}?embed&autoplay=0&origin=${site.url}#/scenario/split-brain/two-leaders`;
-  const { page, close } = await slides(
-    `<iframe src="${address}" width="800" height="760"></iframe>`,
-  );
+  const { page } = await slides(`<iframe src="${address}" width="800" height="760"></iframe>`);
   const frame = page.frameLocator("iframe");
   const reached = (mark: string) => frame.locator(`[data-moment=${mark}]`).waitFor();
   const position = () => frame.locator("main").evaluate(() => window.zablab.lab.position);
@@ -106,12 +103,11 @@ test("the released commands and messages work in the embed of a story", async ()
   await receives({ is: "event", position: await position(), broken: [] });
   await send(page, { do: "goto", to: "#/scenario/split-brain", step: 40 });
   await receives({ is: "ready", position: 40 });
-  await close();
 });
 
 test("an embed loads when it becomes visible, and exchanges messages with the given origin", async () => {
   const address = `${host.url}?embed=1&lesson=leader-election&step=3&theme=dark&origin=${site.url}`;
-  const { page, requests, close } = await slides(
+  const { page, requests } = await slides(
     `<iframe src="${address}" width="800" height="450" style="margin-top: 200vh"></iframe>`,
   );
   const frame = page.frameLocator("iframe");
@@ -174,5 +170,4 @@ test("an embed loads when it becomes visible, and exchanges messages with the gi
         ),
       ),
   ).toEqual([]);
-  await close();
 });

@@ -53,5 +53,4 @@ test("an exercise hides its outcome until the student answers", async ({ lab }) 
   await picture(embed.page, "exercise-embed");
   await embed.page.getByRole("button", { name: "S2", exact: true }).tap();
   await embed.page.getByText("答对了：S2。").waitFor();
-  await embed.close();
 });

@@ -35,7 +35,7 @@ for (const reader of [
   test(`the example is explained and replayed by keyboard (${reader.language})`, async ({
     lab,
   }) => {
-    const { page, close } = await lab.open({ ...reader, route, calm: true });
+    const { page } = await lab.open({ ...reader, route, calm: true });
     await page.getByRole("button", { name: /example|示例/ }).press("Enter");
     const headline =
       /from S3 to S2\. 29 December 2026 · 856 ms|换成了S2。 2026年12月29日 · 856毫秒/;
@@ -67,12 +67,11 @@ for (const reader of [
     expect(page.url()).toContain("#/lab/z1.");
     await page.goBack();
     await page.locator(".reader-lines li:last-child[aria-current]").waitFor();
-    await close();
   });
 }
 
 test("the arrow keys select an incident, and a folded finding explains itself", async ({ lab }) => {
-  const { page, close } = await lab.open({ route });
+  const { page } = await lab.open({ route });
   await page.locator("[type=file]").setInputFiles(logsOf("3.9-pause-leader"));
   const subject = page.getByRole("region", { name: "Explanation" });
   await subject.getByText("Probable cause. S2 went silent").waitFor();
@@ -89,11 +88,10 @@ test("the arrow keys select an incident, and a folded finding explains itself", 
   await page.keyboard.press("Enter");
   await subject.getByText(/What happened\. S\d won the election/).waitFor();
   expect(await page.locator(".reader-box").count()).toBe(0);
-  await close();
 });
 
 test("a client's log has a lane for its session", async ({ lab }) => {
-  const { page, close } = await lab.open({ route });
+  const { page } = await lab.open({ route });
   await page.getByLabel("Paste log lines").waitFor();
   await send(
     page,
@@ -105,11 +103,10 @@ test("a client's log has a lane for its session", async ({ lab }) => {
   await lane.getByRole("button", { name: "Expired" }).waitFor();
   await lane.getByRole("button", { name: "Connected · 10:15:00 to 10:15:09" }).press("Enter");
   await page.locator(".reader-lines [aria-current]", { hasText: "establishment" }).waitFor();
-  await close();
 });
 
 test("the lab passes logs on, and their text stays text", async ({ lab }) => {
-  const { page, requests, close } = await lab.open({ greeted: true, calm: true });
+  const { page, requests } = await lab.open({ greeted: true, calm: true });
   expect(requests.filter((url) => /zablab_explain|log-reader/.test(url))).toEqual([]);
   for (const name of ["", "zookeeper.out", "copy.txt"]) {
     await page.locator('[data-host="s3"]').waitFor();
@@ -118,11 +115,10 @@ test("the lab passes logs on, and their text stays text", async ({ lab }) => {
     expect(await page.locator(".reader img").count()).toBe(0);
     await page.goBack();
   }
-  await close();
 });
 
 test("other text is refused, and gzip files add up", async ({ lab }) => {
-  const { page, close } = await lab.open({ route });
+  const { page } = await lab.open({ route });
   await page.getByLabel("Paste log lines").fill("hello");
   await page.getByRole("button", { name: "Explain", exact: true }).click();
   await page.getByText("Found no ZooKeeper line.").waitFor();
@@ -137,11 +133,10 @@ test("other text is refused, and gzip files add up", async ({ lab }) => {
   await page.getByRole("button", { name: "All", exact: true }).click();
   await page.getByText("Follower.followLeader").first().waitFor();
   await picture(page, "explain-all");
-  await close();
 });
 
 test("a replay that ends differently says so", async ({ lab }) => {
-  const { page, close } = await lab.open({ route });
+  const { page } = await lab.open({ route });
   await page.getByLabel("Paste log lines").waitFor();
   await send(
     page,
@@ -151,5 +146,4 @@ test("a replay that ends differently says so", async ({ lab }) => {
   );
   await page.getByRole("button", { name: "Replay" }).click();
   await page.getByText("S1 does not become the leader").waitFor();
-  await close();
 });

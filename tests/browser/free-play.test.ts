@@ -23,7 +23,7 @@ async function distance(a: Locator, b: Locator): Promise<number> {
 }
 
 test("after an election, its line gives the reason, and a click replays it", async ({ lab }) => {
-  const { page, close } = await lab.open({ route: "#/lab", size: { width: 1366, height: 768 } });
+  const { page } = await lab.open({ route: "#/lab", size: { width: 1366, height: 768 } });
   const why = button(page, /^S2 wins the election.*lower id/);
   const crash = async (host: string): Promise<void> => {
     await page.locator(`button[data-host=${host}]`).click();
@@ -45,11 +45,10 @@ test("after an election, its line gives the reason, and a click replays it", asy
   await crash("s1");
   await page.locator("[data-transcript]", { hasText: "S1 crashes" }).waitFor();
   expect(await why.count()).toBe(1);
-  await close();
 });
 
 test("free play opens calm, suggests what to try, and rests after each action", async ({ lab }) => {
-  const { page, close } = await lab.open({ route: "#/lab", size: { width: 1366, height: 768 } });
+  const { page } = await lab.open({ route: "#/lab", size: { width: 1366, height: 768 } });
   await page.getByText("pick a color beside C1").waitFor();
   await page.locator("[data-row]").first().waitFor();
   await button(page, "Write pink").waitFor();
@@ -79,13 +78,12 @@ test("free play opens calm, suggests what to try, and rests after each action", 
 
   await chooseScenario(page, "Leader election");
   await page.locator("[data-pane=tally], [data-pane=comparison]").waitFor();
-  await close();
 });
 
 test.for(["desktop", "phone"] as const)(
   "on a %s, hosts are added on the stage, and each has its actions within reach",
   async (size, { lab }) => {
-    const { page, close } = await lab.open({ calm: true, route: "#/lab", size: SIZES[size] });
+    const { page } = await lab.open({ calm: true, route: "#/lab", size: SIZES[size] });
     await opened(page);
     const change = async (name: RegExp): Promise<void> => {
       if (size === "phone") await button(page, "Add or remove hosts").click();
@@ -130,7 +128,6 @@ test.for(["desktop", "phone"] as const)(
 
     await acting(page, () => button(page, "Write lime").press("Enter"));
     expect(await lastStep(page)).toBe('c1: set "/color" "lime"');
-    await close();
   },
 );
 
@@ -146,7 +143,7 @@ test.for([
 ])(
   "at $width by $height, five servers are a ring of pieces of $least px",
   async ({ width, height, clients, least }, { lab }) => {
-    const { page, close } = await lab.open({ calm: true, route: "#/lab", size: { width, height } });
+    const { page } = await lab.open({ calm: true, route: "#/lab", size: { width, height } });
     await opened(page);
     const script = freePlayScript({ servers: 5, clients });
     await page.evaluate((script) => window.zablab.lab.opener.openAtRest(script), script);
@@ -156,7 +153,6 @@ test.for([
     expect(await pieceWidth(page, "s1")).toBeGreaterThanOrEqual(least);
     expect(await button(page, "Write pink").count()).toBe(clients);
     expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(height);
-    await close();
   },
 );
 
@@ -164,7 +160,7 @@ test("on a low phone, the transcript, the rule and the whole logs are one tap aw
   lab,
 }) => {
   const size = { width: 390, height: 664 };
-  const { page, close } = await lab.open({ calm: true, route: "#/lab", size });
+  const { page } = await lab.open({ calm: true, route: "#/lab", size });
   await opened(page);
   await button(page, "Show the transcript").waitFor();
   expect(await axeFindings(page, { within: "[data-band]" })).toEqual([]);
@@ -180,5 +176,4 @@ test("on a low phone, the transcript, the rule and the whole logs are one tap aw
   await button(page, "Show the transcript").waitFor();
   await page.locator("[data-row=s1]").click();
   await page.getByRole("tab", { name: "Logs", selected: true }).waitFor();
-  await close();
 });

@@ -13,7 +13,7 @@ const BUG_SCENARIOS = readdirSync(new URL("../../lessons/scenarios", import.meta
 }).filter((path) => /\bbug-/.test(path));
 
 test("each story has a picture, without the simulator or the scenarios' texts", async ({ lab }) => {
-  const { page, requests, close } = await lab.open({ calm: true, route: "#/learn" });
+  const { page, requests } = await lab.open({ calm: true, route: "#/learn" });
   await page.getByRole("link", { name: "Scenarios", exact: true }).click();
   const cards = page.locator("main a[href^='#/scenario/']", { has: page.locator("svg text") });
   await expect.poll(() => cards.count()).toBe(STORIES.length);
@@ -26,11 +26,10 @@ test("each story has a picture, without the simulator or the scenarios' texts", 
   expect(await page.locator("a[href$=polling-election]").count()).toBe(0);
   await page.getByRole("link", { name: "中文" }).click();
   await cards.filter({ hasText: "5台服务器选举" }).waitFor();
-  await close();
 });
 
 test("on a phone, a story is two clicks from the front door", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, size: SIZES.phone });
+  const { page } = await lab.open({ calm: true, size: SIZES.phone });
   await page.getByRole("link", { name: "Scenarios" }).click();
   const card = page.getByRole("link", { name: /^Split brain/ });
   await card.waitFor();
@@ -39,13 +38,12 @@ test("on a phone, a story is two clicks from the front door", async ({ lab }) =>
   await page.getByRole("heading", { name: "Split brain", level: 1 }).waitFor();
   await page.goBack();
   await card.and(page.locator(":focus")).waitFor();
-  await close();
 });
 
 test("a link reveals a scenario in its list, and a bug's scenario among the bugs", async ({
   lab,
 }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/learn/scenarios/acls" });
+  const { page } = await lab.open({ calm: true, route: "#/learn/scenarios/acls" });
   await page.locator("li:focus a[href='#/scenario/acls']").waitFor();
   expect(await page.locator("a[href^='#/scenario/bug-']").count()).toBe(0);
   expect(await page.locator("a[href$=polling-election]").isVisible()).toBe(false);
@@ -59,5 +57,4 @@ test("a link reveals a scenario in its list, and a bug's scenario among the bugs
   expect(await demos.count()).toBe(BUG_SCENARIOS.length);
   await row.getByRole("link", { name: "Try it" }).click();
   await page.getByRole("note", { name: "Broken protocol" }).getByTitle("M30").waitFor();
-  await close();
 });

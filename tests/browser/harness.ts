@@ -9,7 +9,13 @@ import type { Browser, BrowserContext, Frame, Page, Request } from "playwright-c
 import { onTestFinished } from "vitest";
 
 import { installClock } from "./clock";
-import { assertNoPageErrors, reportPageError, watchBrowser, whileDiscarding } from "./page-errors";
+import {
+  assertNoPageErrors,
+  reportPageError,
+  unnamedErrors,
+  watchBrowser,
+  whileDiscarding,
+} from "./page-errors";
 import { BLANK, serve } from "./server";
 import { watchRevisions } from "./watch-revisions";
 
@@ -67,7 +73,7 @@ export type Visit = {
   page: Page;
   /** The URLs of all requests. */
   requests: string[];
-  /** Ends the visit, so that the page can be reused. The end of the test also ends it. */
+  /** Ends the visit before the test ends, so that the test's next visit can reuse the page. */
   close: () => Promise<void>;
 };
 
@@ -164,17 +170,6 @@ const visit = async (
   }
   const requests = watchRequests(context);
   let isClosed = false;
-  onTestFinished(async ({ task }) => {
-    if (isClosed) return;
-    if (task.result?.state === "fail") {
-      const text = await page.innerText("body", { timeout: 1_000 }).catch(String);
-      console.error(`The page shows: ${text.replaceAll(/\s+/g, " ").slice(0, 2_000)}`);
-    }
-    await whileDiscarding(context, () => context.close());
-  });
-  await reader.prepare?.(page);
-  await page.goto((reader.url ?? url) + route);
-  await page.locator("#app > *").first().waitFor();
   const close = async (): Promise<void> => {
     assertNoPageErrors();
     for (const event of ["request", "requestfailed", "response"]) context.removeAllListeners(event);
@@ -186,6 +181,17 @@ const visit = async (
     }
     isClosed = true;
   };
+  onTestFinished(async ({ task }) => {
+    if (isClosed) return;
+    if (task.result?.state !== "fail" && unnamedErrors().length === 0) return close();
+
+    const text = await page.innerText("body", { timeout: 1_000 }).catch(String);
+    console.error(`The page shows: ${text.replaceAll(/\s+/g, " ").slice(0, 2_000)}`);
+    await whileDiscarding(context, () => context.close());
+  });
+  await reader.prepare?.(page);
+  await page.goto((reader.url ?? url) + route);
+  await page.locator("#app > *").first().waitFor();
   return { page, requests, close };
 };
 

@@ -23,7 +23,7 @@ function controls(page: Page): Promise<string[]> {
 }
 
 test("the lab plays, waits for a dialog, and is idle when paused", async ({ lab }) => {
-  const { page, requests, close } = await lab.open({ route: "#/lab" });
+  const { page, requests } = await lab.open({ route: "#/lab" });
   await button(page, "Play").click();
   await waitFor(page, () => window.zablab.lab.playing);
 
@@ -38,13 +38,12 @@ test("the lab plays, waits for a dialog, and is idle when paused", async ({ lab 
   expect(requests.filter((url) => !url.startsWith(lab.url) && !/^(data|blob):/.test(url))).toEqual(
     [],
   );
-  await close();
 });
 
 test("the frame has at most 29 controls, and its panels resize, fold and present", async ({
   lab,
 }) => {
-  const { page, close } = await lab.open({ calm: true, greeted: true });
+  const { page } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   await prepare(page, ...SERVING);
   await button(page, "Write pink").waitFor();
@@ -122,13 +121,12 @@ test("the frame has at most 29 controls, and its panels resize, fold and present
   expect(await rem()).toBeCloseTo(24);
   await button(page, "简体中文").click();
   await page.getByRole("link", { name: "课程" }).waitFor();
-  await close();
 });
 
 test("a new run starts running, branches, and survives another run and a reload", async ({
   lab,
 }) => {
-  const { page, close } = await lab.open({ calm: true, greeted: true, route: "#/lab/z1.nothing" });
+  const { page } = await lab.open({ calm: true, greeted: true, route: "#/lab/z1.nothing" });
   await page.getByRole("alert").getByText("incomplete or damaged").waitFor();
   await opened(page);
 
@@ -167,5 +165,4 @@ test("a new run starts running, branches, and survives another run and a reload"
   await opened(page);
   await chooseScenario(page, "previous run");
   await expect.poll(() => state(page)).toEqual(branched);
-  await close();
 });

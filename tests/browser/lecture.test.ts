@@ -39,7 +39,7 @@ const isLineInView = (page: Page): Promise<boolean> =>
 test("a ready lecture jumps to a step, keeps it, and is readable at 1024 × 768", async ({
   lab,
 }) => {
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     calm: true,
     size: SIZES.tablet,
     route: "#/learn/teach",
@@ -89,11 +89,10 @@ test("a ready lecture jumps to a step, keeps it, and is readable at 1024 × 768"
   await page.getByRole("button", { name: "Step 3/" }).waitFor();
   expect(await page.locator(".drill-feedback").textContent()).toBe(feedback);
   await expect.poll(() => notes.isClosed()).toBe(true);
-  await close();
 });
 
 test("an edited copy of a ready lecture keeps its handout and its homework", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/learn/teach" });
+  const { page } = await lab.open({ calm: true, route: "#/learn/teach" });
   await page.locator("[data-ready=using]").getByRole("button", { name: "Copy and edit" }).click();
   const edit = (title: string): Promise<void> =>
     page
@@ -134,11 +133,10 @@ test("an edited copy of a ready lecture keeps its handout and its homework", asy
   await page.locator("[data-answer]").first().waitFor();
   await page.getByRole("button", { name: "Hand in" }).click();
   expect(await page.locator("[data-total]").innerText()).toBe("Total: 0 of 6");
-  await close();
 });
 
 test("a picture that is too large for the projector shrinks until it fits", async ({ lab }) => {
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     calm: true,
     size: SIZES.tablet,
     route: "#/lecture/lesson/locks/handover",
@@ -147,13 +145,12 @@ test("a picture that is too large for the projector shrinks until it fits", asyn
   await expect
     .poll(() => tree.evaluate((view) => view.scrollHeight - view.clientHeight))
     .toBeLessThanOrEqual(12);
-  await close();
 });
 
 test("a new lecture has planned minutes, a slide with Markdown and a picture, and the toy", async ({
   lab,
 }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/learn/teach" });
+  const { page } = await lab.open({ calm: true, route: "#/learn/teach" });
   await page.getByRole("button", { name: "New lecture" }).click();
   await page.getByRole("tab", { name: "Your own" }).click();
   await page.getByRole("button", { name: "Add a slide" }).click();
@@ -184,5 +181,4 @@ test("a new lecture has planned minutes, a slide with Markdown and a picture, an
   await page.keyboard.press("PageDown");
   await page.locator("[data-host=s3]").first().click();
   await page.getByText("2 of 3 up").first().waitFor();
-  await close();
 });

@@ -13,7 +13,7 @@ beforeAll(async () => {
 afterAll(() => ensemble.stop());
 
 test("the tree and the console share a session with the real servers", async ({ lab }) => {
-  const { page, close } = await lab.open({ ...ensemble.live, calm: true });
+  const { page } = await lab.open({ ...ensemble.live, calm: true });
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   const row = (path: string) => page.locator(`[role=treeitem][title="${path}"]`);
   const value = page.getByRole("textbox", { name: "Value", exact: true });
@@ -75,11 +75,10 @@ test("the tree and the console share a session with the real servers", async ({ 
   await row("/app").waitFor({ state: "detached" });
   await page.getByRole("log").getByText("type:NodeChildrenChanged path:/app").waitFor();
   expect(await ensemble.cli("ls", "/")).toBe("[zookeeper]\n");
-  await close();
 });
 
 test("a write that waits for a quorum says so, and cannot be discarded", async ({ lab }) => {
-  const { page, close } = await lab.open({ ...ensemble.live, calm: true });
+  const { page } = await lab.open({ ...ensemble.live, calm: true });
   await ensemble.cli("create", "/waiting", "old");
   await openPanel(page, "Znodes");
   await page.locator('[role=treeitem][title="/waiting"]').click();
@@ -97,5 +96,4 @@ test("a write that waits for a quorum says so, and cannot be discarded", async (
 
   await ensemble.perform(`resume ${followers}`);
   await page.getByText("Saved as version 1").waitFor();
-  await close();
 });

@@ -21,7 +21,7 @@ const server = async (id: number) => (await ensemble.status()).servers.find((one
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
 
 test("the page shows the real servers, and its faults reach their processes", async ({ lab }) => {
-  const { page, close } = await lab.open({ ...ensemble.live, calm: true });
+  const { page } = await lab.open({ ...ensemble.live, calm: true });
   const { leader, servers } = await ensemble.status();
   const id = leader ?? 0;
   for (const { id, pid, port } of servers)
@@ -88,14 +88,13 @@ test("the page shows the real servers, and its faults reach their processes", as
   expectError(/\/live\/action: 400$|status of 400 .*\/live\/action/);
   expect(await page.evaluate(() => window.zablabLive.lab.edits.act("wipe 1"))).toBe(false);
   await page.getByRole("alert").getByText("This action is available only").waitFor();
-  await close();
 });
 
 test("the token stays in the tab, and the simulated run survives a visit to the live page", async ({
   lab,
 }) => {
   const { url, route } = ensemble.live;
-  const { page, requests, close } = await lab.open({ url, calm: true, route: "#/lab" });
+  const { page, requests } = await lab.open({ url, calm: true, route: "#/lab" });
   await opened(page);
   await page.evaluate(() => window.zablab.lab.edits.act("crash 2"));
   const before = await state(page);
@@ -116,22 +115,20 @@ test("the token stays in the tab, and the simulated run survives a visit to the 
   expect((await state(page)).servers).toEqual(before.servers);
   await page.goBack();
   await describes(page, 2).toContain("pid");
-  await close();
 });
 
 test("an embed loads no live code and sends no request to the control API", async ({ lab }) => {
   const { url, route } = ensemble.live;
-  const { page, requests, close } = await lab.open({ url, route: `?embed${route}`, calm: true });
+  const { page, requests } = await lab.open({ url, route: `?embed${route}`, calm: true });
   await card(page, 1).waitFor();
   const paths = requests.map((one) => new URL(one).pathname);
   expect(paths.filter((path) => /live/i.test(path))).toEqual([]);
-  await close();
 });
 
 test("a static host plays a recorded failover, beside the command that starts real servers", async ({
   lab,
 }) => {
-  const { page, close } = await lab.open({ calm: true, greeted: true });
+  const { page } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   await page.getByRole("link", { name: "Real servers" }).click();
   await page.getByRole("region", { name: "Recording, not live" }).waitFor();
@@ -141,7 +138,6 @@ test("a static host plays a recorded failover, beside the command that starts re
   expect(await axeFindings(page)).toEqual([]);
   await page.getByRole("slider").press("End");
   await describes(page, 2).toContain("LEADING, epoch 2");
-  await close();
 });
 
 test("the page explains a stale token, and a stopped ensemble", async ({ lab }) => {

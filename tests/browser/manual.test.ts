@@ -11,7 +11,7 @@ import { localFiles } from "./local-files";
 test("the manual loads when opened, and keeps the reader's place during a detour", async ({
   lab,
 }) => {
-  const { page, requests, close } = await lab.open({ route: "#/learn", calm: true });
+  const { page, requests } = await lab.open({ route: "#/learn", calm: true });
   const link = (name: string) => page.getByRole("link", { name, exact: true });
   await page.locator("[data-continue]").waitFor();
   expect(requests.filter((url) => /docs-|manual/i.test(url))).toEqual([]);
@@ -37,13 +37,12 @@ test("the manual loads when opened, and keeps the reader's place during a detour
   await page.goBack();
   await heading.waitFor();
   expect(await page.evaluate(() => scrollY)).toBe(position);
-  await close();
 });
 
 test("on a phone in Chinese, an English anchor finds its section, and other pages say that they are in English", async ({
   lab,
 }) => {
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     route: "#/learn/manual/reference/client-exercises/2-write-a-lock",
     language: "zh-CN",
     theme: "dark",
@@ -57,17 +56,15 @@ test("on a phone in Chinese, an English anchor finds its section, and other page
   await page.getByText("本页只有英文版").waitFor();
   expect(await sideways(page, "pre, [data-scroller]")).toEqual([]);
   expect(await axeFindings(page)).toEqual([]);
-  await close();
 });
 
 test("a released address opens a section that has moved to another page", async ({ lab }) => {
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     route: "#/learn/manual/run/operations/a-port-is-in-use",
   });
   await page
     .locator("[data-page='reference/recovery'] [data-anchor=a-port-is-in-use]:focus")
     .waitFor();
-  await close();
 });
 
 test("zablab.html has the manual's pictures and example files", async ({ browser }) => {

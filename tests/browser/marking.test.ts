@@ -25,7 +25,7 @@ const DRAFT: Playlist = {
 test("withheld results appear only with the key, and a copied code is reported", async ({
   lab,
 }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/learn/mark" });
+  const { page } = await lab.open({ calm: true, route: "#/learn/mark" });
   const click = (name: string) => page.getByRole("button", { name }).click();
   const DRAFT_KEY = "zablab.playlist.draft.a";
   await page.evaluate(({ name, code }) => localStorage.setItem(name, code), {
@@ -140,12 +140,11 @@ test("withheld results appear only with the key, and a copied code is reported",
   await click("1 done");
   await page.locator("[data-mode=finished]").waitFor();
   await picture(page, "marking/released");
-  await close();
 });
 
 // In CI, single-file-class.test.ts assigns and marks a ready homework.
 test("a ready homework is assigned, answered and marked at 1024 × 768", async ({ lab }) => {
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     calm: true,
     size: SIZES.tablet,
     route: "#/lecture/ready/zab",
@@ -218,11 +217,10 @@ test("a ready homework is assigned, answered and marked at 1024 × 768", async (
   await page.reload();
   await page.getByRole("row", { name: /^s2 Cara 4.5\/9.*set by hand/ }).waitFor();
   await page.getByRole("row", { name: /^s3 Dev [\d.]+\/9.*assigned to this student/ }).waitFor();
-  await close();
 });
 
 test("a released answer code is read at its released route", async ({ lab }) => {
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     calm: true,
     route: "#/learn/answers",
   });
@@ -232,5 +230,4 @@ test("a released answer code is read at its released route", async ({ lab }) => 
   const [name, , ...scores] = await page.locator("[data-progress] tbody tr > *").allInnerTexts();
   expect([name, ...scores]).toEqual(["李明", "4/8", "2/4", "1/2", "1/2", "–"]);
   expect(await axeFindings(page)).toEqual([]);
-  await close();
 });

@@ -5,7 +5,7 @@ import { test } from "./fixtures";
 import { axeFindings, SIZES } from "./harness";
 
 test("every page has the same header, which marks its section", async ({ lab }) => {
-  const { page, requests, close } = await lab.open({ calm: true, route: "#/learn" });
+  const { page, requests } = await lab.open({ calm: true, route: "#/learn" });
   await page.locator("[data-continue]").getByText("Start").waitFor();
   expect(requests.filter((url) => /worker|wasm/.test(url))).toEqual([]);
   const menu = page.getByRole("navigation", { name: "Main menu" });
@@ -36,12 +36,11 @@ test("every page has the same header, which marks its section", async ({ lab }) 
   await page.locator("main li a[href='#/learn/mark']").waitFor();
   await page.getByRole("link", { name: "中文" }).click();
   await page.getByRole("navigation", { name: "主菜单" }).getByText("手册").waitFor();
-  await close();
 });
 
 test("the way back to a lesson survives further detours and a reload", async ({ lab }) => {
   const route = "#/lesson/write-path/slow-follower";
-  const { page, close } = await lab.open({ calm: true, route, size: SIZES.phone });
+  const { page } = await lab.open({ calm: true, route, size: SIZES.phone });
   const choose = async (menu: RegExp, name: string): Promise<void> => {
     await page.getByRole("button", { name: menu }).click();
     await page.getByRole("menuitem", { name, exact: true }).click();
@@ -70,7 +69,6 @@ test("the way back to a lesson survives further detours and a reload", async ({ 
   await choose(/^Main menu/, "Course");
   await page.locator("[data-course-item=write-path][aria-current]").waitFor();
   expect(await axeFindings(page)).toEqual([]);
-  await close();
 });
 
 test("an answer counts even if the lesson is left before the simulator has loaded", async ({
@@ -78,7 +76,7 @@ test("an answer counts even if the lesson is left before the simulator has loade
 }) => {
   let release = (): void => undefined;
   const held = new Promise<void>((resolve) => (release = resolve));
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     calm: true,
     route: "#/lesson/write-path",
     prepare: async (page) => {
@@ -92,13 +90,12 @@ test("an answer counts even if the lesson is left before the simulator has loade
   await page.locator(".lesson").waitFor({ state: "detached" });
   release();
   await page.getByRole("link", { name: "Next lesson" }).waitFor();
-  await close();
 });
 
 test("a linked lesson plays its first step before the simulator has loaded", async ({ lab }) => {
   let release = (): void => undefined;
   const held = new Promise<void>((resolve) => (release = resolve));
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     calm: true,
     route: "#/lesson/epochs",
     prepare: async (page) => {
@@ -117,5 +114,4 @@ test("a linked lesson plays its first step before the simulator has loaded", asy
   expect(await page.evaluate(() => window.zablab.lab.status)).toBe("loading");
   release();
   await page.waitForFunction(() => window.zablab.lab.status === "ready");
-  await close();
 });

@@ -41,7 +41,7 @@ async function imitateOldestBrowsers(page: Page): Promise<void> {
 }
 
 test("the lab works with only the built-ins of the oldest supported browsers", async ({ lab }) => {
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     route: "#/lab",
     calm: true,
     prepare: imitateOldestBrowsers,
@@ -77,11 +77,10 @@ test("the lab works with only the built-ins of the oldest supported browsers", a
   await script.press("Control+End");
   await page.keyboard.type("\ncras");
   await page.locator(".cm-tooltip-autocomplete").getByText("crash").first().waitFor();
-  await close();
 });
 
 test("so do a lesson, the search, a lecture, marking and the log reader", async ({ lab }) => {
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     route: "#/lesson/leader-election/latecomer",
     calm: true,
     prepare: imitateOldestBrowsers,
@@ -105,7 +104,6 @@ test("so do a lesson, the search, a lecture, marking and the log reader", async 
   await page.goto(`${lab.url}#/real/logs`);
   await click(page, "Try an example");
   await page.locator(".reader-incidents").waitFor();
-  await close();
 });
 
 type Case = { name: string; script: string; locale: Language; query?: string; expected: Language };

@@ -41,7 +41,7 @@ async function runInEditor(page: Page, script?: string): Promise<void> {
 }
 
 test("a pasted script plays as a story, and keeps its texts when it is shared", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, greeted: true });
+  const { page } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   await runInEditor(page, SCRIPT);
   await shows(page, "A follower catches up");
@@ -88,24 +88,21 @@ test("a pasted script plays as a story, and keeps its texts when it is shared", 
     await page.keyboard.press("PageDown");
     await expectSecondScreen(page);
   }
-  await close();
 });
 
 test("a story with an injected bug says so", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, greeted: true });
+  const { page } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   await drop(page, "story.txt", SCRIPT.replace("given servers 3", "given bug M02"));
   await shows(page, "S1 is down");
   await page.getByRole("note").getByTitle("M02").waitFor();
-  await close();
 });
 
 test("the comments of an edited scenario do not make a story", async ({ lab }) => {
-  const { page, close } = await lab.open({ route: "#/scenario/split-brain?lab", calm: true });
+  const { page } = await lab.open({ route: "#/scenario/split-brain?lab", calm: true });
   await button(page, "Back to the story").waitFor();
   const runs = await page.evaluate(() => window.zablab.lab.runs);
   await runInEditor(page);
   await expect.poll(() => page.evaluate(() => window.zablab.lab.runs)).toBeGreaterThan(runs);
   expect(await page.evaluate(() => window.zablab.lab.ownStory)).toBeNull();
-  await close();
 });

@@ -56,11 +56,14 @@ export function allowError(pattern: RegExp): void {
   allowed.push(pattern);
 }
 
+const isNamed = (error: string): boolean =>
+  [...expected, ...allowed].some((pattern) => pattern.test(error));
+
+export const unnamedErrors = (): string[] => errors.filter((error) => !isNamed(error));
+
 /** Throws if the running test has caused errors that it has not named, and reports them once. */
 export function assertNoPageErrors(): void {
-  const isNamed = (error: string): boolean =>
-    [...expected, ...allowed].some((pattern) => pattern.test(error));
-  const unnamed = new Set(errors.filter((error) => !isNamed(error)));
+  const unnamed = new Set(unnamedErrors());
   errors = errors.filter(isNamed);
   if (unnamed.size > 0) throw new Error(`unexpected errors:\n${[...unnamed].join("\n")}`);
 }

@@ -12,7 +12,7 @@ test("a failed download offers a retry, also without the APIs that Safari 16 lac
 }) => {
   const lab = await serveLab(browser, "/courses/zab/");
   onTestFinished(lab.close);
-  const { page, requests, close } = await lab.open({
+  const { page, requests } = await lab.open({
     calm: true,
     greeted: true,
     route: "#/scenario/nothing-9",
@@ -40,7 +40,6 @@ test("a failed download offers a retry, also without the APIs that Safari 16 lac
   await page.getByRole("tabpanel", { name: "Data" }).getByRole("button").first().waitFor();
 
   expect(requests.filter((url) => !url.startsWith(lab.url))).toEqual([]);
-  await close();
 });
 
 const SCENARIO = { route: "#/scenario/rolling-restart", file: /availability-scenarios-.*\.js$/ };
@@ -54,7 +53,7 @@ test.for([
   { ...BUG, ...STORY },
 ])("a slow download of $route yields to $later", async ({ route, file, later, shown }, { lab }) => {
   const held: Route[] = [];
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     route,
     calm: true,
     prepare: async (page) => void (await page.route(file, (one) => void held.push(one))),
@@ -71,14 +70,13 @@ test.for([
   expect(await page.evaluate(() => window.zablab.lab.runs)).toBe(runs);
   expect(new URL(page.url()).hash).toBe(later);
   expect(await page.locator(shown).isVisible()).toBe(true);
-  await close();
 });
 
 test("the skeleton is painted before the components' styles arrive, and the lab after", async ({
   lab,
 }) => {
   let skeleton: string | undefined;
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     prepare: async (page) => {
       await page.route(/\/style-[^/]+\.css$/, async (route) => {
         await waitFor(page, () => performance.getEntriesByName("first-contentful-paint").length);
@@ -89,5 +87,4 @@ test("the skeleton is painted before the components' styles arrive, and the lab 
   });
   await page.locator("button[data-host=s1]").waitFor();
   expect(skeleton).toBe("grid");
-  await close();
 });

@@ -24,7 +24,7 @@ const paste = (field: Locator, text: string, times = 1): Promise<boolean> =>
   );
 
 test("the console and the editor name odd characters and refuse huge text", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, greeted: true });
+  const { page } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   await page.getByRole("button", { name: "Console", exact: true }).click();
   const prompt = page.locator("input[name=command]");
@@ -49,11 +49,10 @@ test("the console and the editor name odd characters and refuse huge text", asyn
   expect(await script.textContent()).not.toContain("crash");
   await picture(page, "paste-refused");
   expect(await axeFindings(page)).toEqual([]);
-  await close();
 });
 
 test("the console and the editor pass a log on, even above their limit", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, greeted: true });
+  const { page } = await lab.open({ calm: true, greeted: true });
   const line = "10:00:00,000 WARN Failed to resolve address:";
   await opened(page);
   await page.getByRole("button", { name: "Console", exact: true }).click();
@@ -68,5 +67,4 @@ test("the console and the editor pass a log on, even above their limit", async (
   expect(await script.textContent()).toContain("kept");
   await paste(script, `${line} zk2\n`, 6000);
   await page.getByText("Logged 6,000 times").first().waitFor();
-  await close();
 });

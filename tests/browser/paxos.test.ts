@@ -25,7 +25,7 @@ async function send(page: Page, phase: Phase): Promise<void> {
 test.for(["desktop", "phone"] as const)(
   "on a %s, a duel takes at most 14 actions",
   async (size, { lab }) => {
-    const { page, close } = await lab.open({ route: "#/lab", size: SIZES[size] });
+    const { page } = await lab.open({ route: "#/lab", size: SIZES[size] });
     await opened(page);
     // The page counts, so that no helper can hide an action.
     const actions = await page.evaluateHandle(() => {
@@ -61,12 +61,11 @@ test.for(["desktop", "phone"] as const)(
     await holds(page, "count(BallotRefused ballot=1) == 3 and count(BallotRefused ballot=2) == 3");
     await holds(page, "count(BallotBegun) == 3");
     expect(await actions.evaluate(({ count }) => count)).toBeLessThanOrEqual(DUEL_ACTIONS_MAX);
-    await close();
   },
 );
 
 test("a problem's numbers, values and acceptors go into the forms", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/lab" });
+  const { page } = await lab.open({ calm: true, route: "#/lab" });
   await button(page, "Paxos by hand").click();
   const number = page.getByLabel("Proposal number");
   const expectRefusal = async (text: string, reason: string): Promise<void> => {
@@ -100,5 +99,4 @@ test("a problem's numbers, values and acceptors go into the forms", async ({ lab
   await page.getByRole("dialog").getByText("under number 10·P2").waitFor();
   await send(page, "Accept");
   await holds(page, 'chosen() == "X"');
-  await close();
 });

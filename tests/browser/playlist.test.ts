@@ -10,7 +10,7 @@ import { drop, opened } from "./reader";
 
 // In CI, lecture.test.ts presents a lecture.
 test("Page Down and Page Up present a lecture with an own example", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/learn/teach" });
+  const { page } = await lab.open({ calm: true, route: "#/learn/teach" });
   await page.getByRole("heading", { name: "Ready lectures" }).waitFor();
   await picture(page, "playlist/hub");
   await page.getByRole("button", { name: "New lecture" }).click();
@@ -75,11 +75,10 @@ test("Page Down and Page Up present a lecture with an own example", async ({ lab
   await page.getByRole("button", { name: /^Crash/ }).click();
   await press("PageDown");
   expect(await walk("PageUp", 0)).toEqual(scenario.reverse());
-  await close();
 });
 
 test("the picker has the gallery's filters, and names an injected bug", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/learn/teach" });
+  const { page } = await lab.open({ calm: true, route: "#/learn/teach" });
   await page.getByRole("button", { name: "New lecture" }).click();
   await page.getByRole("tab", { name: "Scenarios" }).click();
   const offer = (name: string) => page.getByRole("tabpanel").getByRole("button", { name });
@@ -100,7 +99,6 @@ test("the picker has the gallery's filters, and names an injected bug", async ({
   await expect
     .poll(() => items.locator("small").allInnerTexts())
     .toEqual(["Story · 15 minutes", "Story · 5 minutes", "Injected bug · 4 minutes"]);
-  await close();
 });
 
 test("a lecture that was opened from its link is listed after the presentation", async ({
@@ -111,15 +109,14 @@ test("a lecture that was opened from its link is listed after the presentation",
     title: "Week 3",
     items: [{ is: "slide", title: "Plan" }],
   });
-  const { page, close } = await lab.open({ calm: true, route });
+  const { page } = await lab.open({ calm: true, route });
   await page.getByRole("button", { name: "Exit the presentation" }).click();
   await page.getByRole("link", { name: "Week 3" }).click();
   await page.getByRole("heading", { name: "Edit the lecture" }).waitFor();
-  await close();
 });
 
 test("assigning a homework again continues it, or says that it does not", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/learn/teach" });
+  const { page } = await lab.open({ calm: true, route: "#/learn/teach" });
   const assign = page.getByRole("button", { name: "Assign the homework" }).first();
   const link = () => page.getByRole("link", { name: "Preview" }).getAttribute("href");
   const notice = page.getByText("You have already sent");
@@ -145,12 +142,11 @@ test("assigning a homework again continues it, or says that it does not", async 
   await notice.filter({ hasText: "does not continue it" }).waitFor();
   await page.getByRole("button", { name: "Use the earlier key" }).click();
   await expect.poll(link).toBe(first);
-  await close();
 });
 
 // In CI, marking.test.ts reloads an assignment and marks it.
 test("a student's first answer survives a reload, and is marked", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/lab" });
+  const { page } = await lab.open({ calm: true, route: "#/lab" });
   await page.getByRole("link", { name: "Course", exact: true }).click();
   await page.getByRole("link", { name: "Teach", exact: true }).click();
   // The draft begins as a lecture, and its title as a script would.
@@ -192,7 +188,6 @@ test("a student's first answer survives a reload, and is marked", async ({ lab }
   const [, row] = (await readFile(await (await download).path(), "utf8")).split("\r\n");
   expect(row).toMatch(new RegExp(`^"A01","'=李明",${points},1,${points},.*"zxid更大"`));
   expect(await axeFindings(page)).toEqual([]);
-  await close();
 });
 
 test("Page Down plays a run's next beat, and waits at its decision", async ({ lab }) => {
@@ -203,7 +198,7 @@ test("Page Down plays a run's next beat, and waits at its decision", async ({ la
     "run until serving(1) within 5s",
   ].join("\n");
   const route = addressOf({ use: "lecture", title: "", items: [{ is: "run", title: "", source }] });
-  const { page, close } = await lab.open({ route });
+  const { page } = await lab.open({ route });
   await page.getByRole("button", { name: "Start", exact: true }).click();
   const caption = page.locator(".playlist-caption .narration");
   await caption.waitFor({ state: "attached" });
@@ -224,5 +219,4 @@ test("Page Down plays a run's next beat, and waits at its decision", async ({ la
     await expect.poll(restingAt, { timeout: 30_000 }).toBeGreaterThan(before);
   }
   expect((await seen.jsonValue()).join()).toContain("sends its vote.");
-  await close();
 });

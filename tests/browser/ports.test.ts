@@ -10,7 +10,7 @@ for (const reader of [
   { language: "zh-CN", theme: "dark", size: SIZES.phone },
 ] as const) {
   test(`an operator blocks and unblocks a quorum port (${reader.language})`, async ({ lab }) => {
-    const { page, close } = await lab.open({ ...reader, greeted: true, calm: true });
+    const { page } = await lab.open({ ...reader, greeted: true, calm: true });
     await prepare(page, "start all", "run for 3s");
     await page.locator('[data-host="s3"]').click();
     const flag = page.locator("[data-stage]").getByText(/quorum port blocked|端口不通|2888/);
@@ -25,6 +25,5 @@ for (const reader of [
       await flag.first().waitFor({ state });
       await picture(page, `${fault}-${reader.language}`);
     }
-    await close();
   });
 }

@@ -182,14 +182,13 @@ for (let round = 1; round <= ROUNDS; round += 1) {
         console.error([`open ${address.route}`, ...log, `To repeat: ${command}`].join("\n"));
       });
 
-      const { page, close } = await lab.open({ ...address, size: SIZES[size], language });
+      const { page } = await lab.open({ ...address, size: SIZES[size], language });
       await waitUntilUsable(page);
       await enter?.(page, random);
       const user = new RandomUser(page, seed, size === "phone");
       log = user.log;
       await user.run(Math.ceil((ACTIONS * weight) / TOTAL_WEIGHT / ROUNDS));
       if (process.env["RANDOM_LOG"]) console.log([address.route, ...log].join("\n"));
-      await close();
     });
   }
 }

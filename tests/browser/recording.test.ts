@@ -44,13 +44,12 @@ const traceAtCursor = (page: Page) =>
   });
 
 test("the last election plays on the stage", async ({ lab }) => {
-  const { page, close } = await lab.open(ensemble.live);
+  const { page } = await lab.open(ensemble.live);
   await page.locator("button[data-host=s1]").click();
   await press(page, "Replay the last election");
   await page.locator('[aria-label^="Server "][aria-label*="LOOKING"]').first().waitFor();
   // The actions of a server that stayed selected would cover the replay.
   expect(await page.getByRole("button", { name: "Crash", exact: true }).count()).toBe(0);
-  await close();
 });
 
 test("the Znodes tab's session and watches are hidden, but the console's are not", async ({
@@ -59,7 +58,7 @@ test("the Znodes tab's session and watches are hidden, but the console's are not
   // The other tests count the sessions and writes of the shared ensemble.
   const own = await startEnsemble();
   onTestFinished(own.stop);
-  const { page, close } = await lab.open({ ...own.live, calm: true });
+  const { page } = await lab.open({ ...own.live, calm: true });
   const watches = (): Promise<string[][] | undefined> =>
     page.evaluate(() =>
       window.zablabLive.lab.picture?.clients.map((one) => one.watches.map(({ path }) => path)),
@@ -77,11 +76,10 @@ test("the Znodes tab's session and watches are hidden, but the console's are not
   await prompt.fill("get -w /zookeeper/config");
   await prompt.press("Enter");
   await expect.poll(watches).toEqual([["/zookeeper/config"]]);
-  await close();
 });
 
 test("a real write and election are replayed, branched, saved and reopened", async ({ lab }) => {
-  const { page, close } = await lab.open({ ...ensemble.live, calm: true });
+  const { page } = await lab.open({ ...ensemble.live, calm: true });
   await waitFor(page, () => window.zablabLive?.lab.backend.current);
   await ensemble.cli("create", "/secret-path", "v1");
   await openPanel(page, "Events");
@@ -160,11 +158,10 @@ test("a real write and election are replayed, branched, saved and reopened", asy
   await shows(page, winner, "LEADING");
   await openPanel(page, "Checks");
   await page.getByText("not checked").first().waitFor();
-  await close();
 });
 
 test("a replay that stops leaves the status, the past, and a new recording", async ({ lab }) => {
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     ...ensemble.live,
     calm: true,
     prepare: async (page) => {
@@ -199,11 +196,10 @@ test("a replay that stops leaves the status, the past, and a new recording", asy
     .first()
     .waitFor();
   expect((await ensemble.status()).recording.id).not.toBe(recording.id);
-  await close();
 });
 
 test("an earlier release's recording is listed beyond its exact replay", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/lab" });
+  const { page } = await lab.open({ calm: true, route: "#/lab" });
   await opened(page);
   const file = new URL("../released/4fcefbd7/resumed-leader.zrec", import.meta.url);
   await drop(page, "resumed-leader.zrec", await readFile(file));
@@ -216,5 +212,4 @@ test("an earlier release's recording is listed beyond its exact replay", async (
     .waitFor();
   expect(await axeFindings(page)).toEqual([]);
   await picture(page, "recording-rest");
-  await close();
 });

@@ -8,7 +8,7 @@ import { axeFindings, LANGUAGES, sideways, SIZES } from "./harness";
 test("a search finds a packet in flight, its scenario jumps to the result, and Back returns", async ({
   lab,
 }) => {
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     route: "#/learn/index",
     calm: true,
   });
@@ -32,11 +32,10 @@ test("a search finds a packet in flight, its scenario jumps to the result, and B
   await page.goBack();
   await page.goBack();
   expect(await page.getByRole("searchbox").inputValue()).toBe("trunc");
-  await close();
 });
 
 test("the embed code for teachers shows the chosen step of a lesson", async ({ lab }) => {
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     route: "#/learn/teach",
     calm: true,
   });
@@ -50,13 +49,12 @@ test("the embed code for teachers shows the chosen step of a lesson", async ({ l
   expect(address).toContain("?embed&amp;lang=en#/lesson/leader-election/");
   await page.goto(address.replace("&amp;", "&"));
   await page.locator("section.lesson", { hasText: excerpt }).waitFor();
-  await close();
 });
 
 test("each page fits a phone, and the search finds a term in the other language", async ({
   lab,
 }) => {
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     route: "#/learn/index",
     language: "zh-CN",
     theme: "dark",
@@ -82,13 +80,12 @@ test("each page fits a phone, and the search finds a term in the other language"
   expect(await axeFindings(page)).toEqual([]);
   await page.locator('[href="#/learn/glossary/herd"]').click();
   await page.locator(".ref-target", { hasText: "惊群" }).waitFor();
-  await close();
 });
 
 test.for(LANGUAGES)(
   "each handout is two pages on either paper in %s",
   async (language, { lab }) => {
-    const { page, close } = await lab.open({
+    const { page } = await lab.open({
       route: "#/learn/handout",
       language,
       calm: true,
@@ -102,6 +99,5 @@ test.for(LANGUAGES)(
           `${route} ${format}`,
         ).toHaveLength(2);
     }
-    await close();
   },
 );

@@ -81,7 +81,7 @@ const ROUTES: Record<string, Row[]> = {
 };
 
 test.for(Object.entries(ROUTES))("%s", { timeout: 240_000 }, async ([, rows], { lab }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/learn/index" });
+  const { page } = await lab.open({ calm: true, route: "#/learn/index" });
   await page.locator(title("Index")).waitFor();
   for (const [route, subject] of rows) {
     await page.evaluate((route) => (window.location.hash = `#/${route}`), route);
@@ -89,5 +89,4 @@ test.for(Object.entries(ROUTES))("%s", { timeout: 240_000 }, async ([, rows], { 
     await expect.poll(() => shown.count(), { message: route, timeout: 60_000 }).toBeGreaterThan(0);
     expect(await page.getByRole("alert").count(), route).toBe(0);
   }
-  await close();
 });

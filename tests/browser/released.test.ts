@@ -20,7 +20,7 @@ async function expectCrashedLeader(page: Page): Promise<void> {
 }
 
 test("the stored runs and settings of 3e6f5fc are restored", async ({ lab }) => {
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     route: "#/lab",
     prepare: async (page) => {
       await page.addInitScript((released) => {
@@ -47,21 +47,18 @@ test("the stored runs and settings of 3e6f5fc are restored", async ({ lab }) => 
 
   expect(await page.evaluate(() => window.zablab.lab.opener.openPreviousRun())).toBe(true);
   await waitFor(page, () => window.zablab.lab.picture?.servers.length === 3);
-  await close();
 });
 
 test("an embed of 3e6f5fc opens at its step", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, route: RELEASED.embed });
+  const { page } = await lab.open({ calm: true, route: RELEASED.embed });
   await expectCrashedLeader(page);
-  await close();
 });
 
 test("an embed of a scenario shows the same step as at c064ce7c", async ({ lab }) => {
   const route = "?embed&step=179#/scenario/slow-leader-disk";
-  const { page, close } = await lab.open({ calm: true, route });
+  const { page } = await lab.open({ calm: true, route });
   await waitFor(page, () => window.zablab.lab.cursor.position === 179);
   const time = await page.evaluate(() => window.zablab.lab.frameAt(179)?.at_us);
   // Today's run ends after 8 seconds.
   expect(time).toBeGreaterThan(12_000_000);
-  await close();
 });

@@ -96,7 +96,7 @@ async function defects(page: Page, within?: string): Promise<string[]> {
 test.for(VARIANTS.map((variant, index) => ({ ...variant, index })))(
   "$size, $language, $theme",
   async ({ size, language, theme, index }, { lab }) => {
-    const { page, close } = await lab.open({
+    const { page } = await lab.open({
       size: WINDOWS[size as keyof typeof WINDOWS],
       theme,
       calm: true,
@@ -129,6 +129,5 @@ test.for(VARIANTS.map((variant, index) => ({ ...variant, index })))(
       if (only) await page.locator(ready).waitFor({ state: "detached" });
     }
     expect(found.join("\n")).toBe("");
-    await close();
   },
 );

@@ -16,7 +16,7 @@ run for 1s
 test("Details loads the rule on request, and stepping back restores its highlight", async ({
   lab,
 }) => {
-  const { page, requests, close } = await lab.open({ calm: true, greeted: true });
+  const { page, requests } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   await page.evaluate(async (script) => {
     const { lab } = window.zablab;
@@ -37,21 +37,19 @@ test("Details loads the rule on request, and stepping back restores its highligh
   await adopted.waitFor({ state: "detached" });
   await page.evaluate(() => window.zablab.lab.player.stepBack());
   await adopted.waitFor();
-  await close();
 });
 
 test.for(LANGUAGES)("the rules are one page on either paper in %s", async (language, { lab }) => {
-  const { page, close } = await lab.open({ route: "#/learn/rules", language, calm: true });
+  const { page } = await lab.open({ route: "#/learn/rules", language, calm: true });
   await page.locator("[data-listing=commit]").waitFor();
   for (const format of ["A4", "Letter"]) {
     const pdf = (await page.pdf({ format })).toString("latin1");
     expect(pdf.match(/\/Type \/Page\b/g), format).toHaveLength(1);
   }
-  await close();
 });
 
 test("a drill is completed by keyboard, and leads to another one", async ({ lab }) => {
-  const { page, close } = await lab.open({ route: "#/learn/drill/voter/9", calm: true });
+  const { page } = await lab.open({ route: "#/learn/drill/voter/9", calm: true });
   await page.locator("[data-choice=keep]").focus();
   expect(await page.locator("[data-line], [data-deciding]").count()).toBe(0);
   await page.keyboard.press("Enter");
@@ -67,13 +65,12 @@ test("a drill is completed by keyboard, and leads to another one", async ({ lab 
   for (const key of ["Tab", "Tab", "Enter"]) await page.keyboard.press(key);
   await page.locator("[data-choice=keep]").waitFor();
   expect(page.url()).toMatch(/#\/learn\/drill\/voter\/\d+$/);
-  await close();
 });
 
 test.for(["leader", "acks"])(
   "the drill %s fits a phone, and opens its run",
   async (name, { lab }) => {
-    const { page, close } = await lab.open({
+    const { page } = await lab.open({
       route: "#/challenge",
       language: "zh-CN",
       theme: "dark",
@@ -91,6 +88,5 @@ test.for(["leader", "acks"])(
     }
     await page.getByRole("link", { name: "在实验室中查看这次运行" }).click();
     await opened(page);
-    await close();
   },
 );

@@ -4,7 +4,7 @@ import { expect } from "vitest";
 import { test } from "./fixtures";
 
 test("the index loads when the search opens, and a result opens at its screen", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true });
+  const { page } = await lab.open({ calm: true });
   const searchFiles = () =>
     page.evaluate(() =>
       performance
@@ -21,5 +21,4 @@ test("the index loads when the search opens, and a result opens at its screen", 
   await field.fill("How do followers notice that the leader crashed?");
   await page.getByRole("link", { name: "The leader crashes › S3 crashes" }).click();
   await page.getByText("S1 and S2 notice that their connections").first().waitFor();
-  await close();
 });

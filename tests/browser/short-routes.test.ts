@@ -91,7 +91,7 @@ async function finishStops(page: Page, stops: readonly string[]): Promise<void> 
 }
 
 test("the tour leads to the hour, and that to Review and the lessons", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/start" });
+  const { page } = await lab.open({ calm: true, route: "#/start" });
   const main = page.locator("main a[data-continue]");
   await page.getByRole("link", { name: "Start the course" }).click();
   await page.getByRole("heading", { name: "Three servers, no leader" }).waitFor();
@@ -116,11 +116,10 @@ test("the tour leads to the hour, and that to Review and the lessons", async ({ 
   await page.evaluate(() => (window.location.hash = "#/start"));
   const door = page.getByRole("link", { name: "Continue the course" });
   await expect.poll(() => door.getAttribute("href")).toBe(next);
-  await close();
 });
 
 test("the route on elections leads through its lessons and its story", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/start" });
+  const { page } = await lab.open({ calm: true, route: "#/start" });
   await page.getByRole("link", { name: "Leader election only" }).click();
   await page.getByRole("heading", { name: "Leader election only", level: 1 }).waitFor();
   await page.locator("[data-continue]").click();
@@ -129,12 +128,11 @@ test("the route on elections leads through its lessons and its story", async ({ 
   await finishStops(page, ["lesson/leader-election", "scenario/leader-crashes", ...lessons]);
   await page.getByText("4 of 4 done").waitFor();
   await page.locator("[data-continue]").getByText("Can there be two leaders at once?").waitFor();
-  await close();
 });
 
 test("a whole lesson offers to skip what its short version has asked", async ({ lab }) => {
   const route = "#/lesson/leader-election/short/better-vote";
-  const { page, close } = await lab.open({ calm: true, route });
+  const { page } = await lab.open({ calm: true, route });
   await page.locator("[data-part]:not([data-seeking]) [data-answer=switches]").click();
   await page.getByText("Correct:").waitFor();
 
@@ -146,24 +144,22 @@ test("a whole lesson offers to skip what its short version has asked", async ({ 
   await page.getByText("Correct:").waitFor();
   await page.getByRole("button", { name: "Back", exact: true }).click();
   await page.locator("[data-answer=switches]").waitFor();
-  await close();
 });
 
 test("the front door shows the course and both routes on a phone's first screen", async ({
   lab,
 }) => {
   const size = { width: 390, height: 664 };
-  const { page, close } = await lab.open({ calm: true, route: "#/start", size });
+  const { page } = await lab.open({ calm: true, route: "#/start", size });
   for (const name of ["Start the course", "Zab in one hour", "Leader election only"]) {
     const link = page.getByRole("link", { name });
     const bottom = await link.evaluate((element) => element.getBoundingClientRect().bottom);
     expect(bottom, name).toBeLessThanOrEqual(size.height);
   }
-  await close();
 });
 
 test("the map offers every story, and marks those that were seen", async ({ lab }) => {
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     calm: true,
     route: "#/learn/map/hour",
     size: SIZES.phone,
@@ -185,11 +181,10 @@ test("the map offers every story, and marks those that were seen", async ({ lab 
   await page.reload();
   await page.getByText("1 seen").click();
   await page.locator("a[href='#/scenario/stale-read'] + small", { hasText: "seen" }).waitFor();
-  await close();
 });
 
 test("a returning learner continues the tour from the plain address", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, route: `#/${TOUR}` });
+  const { page } = await lab.open({ calm: true, route: `#/${TOUR}` });
   await page.getByRole("heading", { name: "Three servers, no leader" }).waitFor();
   await page.keyboard.press("PageDown");
   await page.waitForURL(new RegExp(`${TOUR}/.+`));
@@ -199,12 +194,11 @@ test("a returning learner continues the tour from the plain address", async ({ l
   await tab.goto(left.origin + left.pathname);
   const door = tab.getByRole("link", { name: "Continue the course" });
   await expect.poll(() => door.getAttribute("href")).toBe(left.hash);
-  await close();
 });
 
 test("a solved task stays solved after Back and in a new tab", async ({ lab }) => {
   const route = "#/lesson/paxos/overturn";
-  const { page, close } = await lab.open({ calm: true, route, size: SIZES.phone });
+  const { page } = await lab.open({ calm: true, route, size: SIZES.phone });
   for (const offer of ["crash", "heal", "propose"])
     await page.locator(`.task:not([data-busy]) [data-offer=${offer}]`).click();
   const solved = (tab: Page) => tab.getByRole("button", { name: "Start over" }).waitFor();
@@ -224,5 +218,4 @@ test("a solved task stays solved after Back and in a new tab", async ({ lab }) =
   await solved(tab);
   await tab.getByRole("button", { name: "Start over" }).click();
   await tab.locator("[data-offer=crash]").waitFor();
-  await close();
 });

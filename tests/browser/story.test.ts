@@ -23,7 +23,7 @@ async function watchTo(page: Page, mark: string): Promise<void> {
 
 test("on a small phone, a clip can be paused, scrubbed and replayed", async ({ lab }) => {
   const size = { width: 320, height: 700 };
-  const { page, close } = await lab.open({ route: `${TOUR}/sessions`, size });
+  const { page } = await lab.open({ route: `${TOUR}/sessions`, size });
   await reached(page, "sessions");
   const box = await pictureBox(page);
   await button(page, "Write “a”").click();
@@ -45,21 +45,19 @@ test("on a small phone, a clip can be paused, scrubbed and replayed", async ({ l
   await button(page, "Replay").click();
   await button(page, "Skip").click();
   await reached(page, "proposed");
-  await close();
 });
 
 test("a story remembers its speed", async ({ lab }) => {
-  const { page, close } = await lab.open({ route: `${TOUR}/sessions` });
+  const { page } = await lab.open({ route: `${TOUR}/sessions` });
   await button(page, "Speed 1×").click();
   await page.getByRole("menuitemradio", { name: "2×" }).click();
   await page.reload();
   await button(page, "Speed 2×").waitFor();
   expect(await page.evaluate(() => window.zablab.lab.speed)).toBe(2);
-  await close();
 });
 
 test("with reduced motion, a screen reader hears the captions of the stills", async ({ lab }) => {
-  const { page, close } = await lab.open({ route: `${TOUR}/crashed`, calm: true });
+  const { page } = await lab.open({ route: `${TOUR}/crashed`, calm: true });
   const status = page.locator("[data-story] [role=status]");
   await page.locator("[data-scrubber]").waitFor();
   await button(page, "Step through").click();
@@ -68,11 +66,10 @@ test("with reduced motion, a screen reader hears the captions of the stills", as
   expect(await status.innerText()).toBe("S1 and S2 notice, and vote for themselves.");
   await button(page, "Next").click();
   await reached(page, "crashed");
-  await close();
 });
 
 test("a story plays by keyboard, and continues after a look at the lab", async ({ lab }) => {
-  const { page, close } = await lab.open({ route: `${TOUR}/acknowledged` });
+  const { page } = await lab.open({ route: `${TOUR}/acknowledged` });
   await reached(page, "acknowledged");
   await page.keyboard.press("Enter");
   await watchTo(page, "committed");
@@ -107,11 +104,10 @@ test("a story plays by keyboard, and continues after a look at the lab", async (
   await reached(page, "committed");
   await page.keyboard.press("PageUp");
   await reached(page, "acknowledged");
-  await close();
 });
 
 test("an outage names its source, and ends on two runs side by side", async ({ lab }) => {
-  const { page, close } = await lab.open({ route: "#/scenario/juliet-pause/late", calm: true });
+  const { page } = await lab.open({ route: "#/scenario/juliet-pause/late", calm: true });
   const notes = page.locator("[data-story-notes]");
   const source = notes.getByRole("link", { name: "HBase Reference Guide" });
   expect(await source.getAttribute("href")).toBe("https://hbase.apache.org/book.html");
@@ -136,12 +132,11 @@ test("an outage names its source, and ends on two runs side by side", async ({ l
 
   await page.evaluate((hash) => (window.location.hash = hash), `#${method?.split("#")[1]}`);
   await page.getByRole("heading", { name: "Stories", level: 2 }).waitFor();
-  await close();
 });
 
 test("on a phone, Next alone leads through a story, its sweep and on", async ({ lab }) => {
   const size = { ...SIZES.phone, height: 664 };
-  const { page, close } = await lab.open({ route: SPLIT_BRAIN, size, calm: true });
+  const { page } = await lab.open({ route: SPLIT_BRAIN, size, calm: true });
   const next = page.locator("[data-next-moment]");
   await reached(page, "partitioned");
   const box = await pictureBox(page);
@@ -171,11 +166,10 @@ test("on a phone, Next alone leads through a story, its sweep and on", async ({ 
   await page.getByRole("button", { name: "Main menu Scenarios" }).click();
   await page.getByRole("menuitem", { name: "Free play" }).click();
   await button(page, "Scenario: Free play").waitFor();
-  await close();
 });
 
 test("a link shows the first screen before the simulator has loaded", async ({ lab }) => {
-  const { page, close } = await lab.open({ route: "#/learn", calm: true });
+  const { page } = await lab.open({ route: "#/learn", calm: true });
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => (release = resolve));
   await page.context().route("**/*.wasm", (route) => released.then(() => route.continue()));
@@ -185,11 +179,10 @@ test("a link shows the first screen before the simulator has loaded", async ({ l
   await page.locator("[data-next-moment]").click();
   release();
   await reached(page, "proposed");
-  await close();
 });
 
 test("a story's embed code opens its screen, and plays by itself", async ({ lab }) => {
-  const { page, close } = await lab.open({ route: `${TOUR}/acknowledged` });
+  const { page } = await lab.open({ route: `${TOUR}/acknowledged` });
   await reached(page, "acknowledged");
   await button(page, "Share").click();
   const code = await page.getByRole("dialog").getByRole("textbox").last().inputValue();
@@ -205,12 +198,11 @@ test("a story's embed code opens its screen, and plays by itself", async ({ lab 
   await button(page, "Transcript").waitFor();
   await button(page, "Back to the story").click();
   await page.locator("[data-moment]").waitFor();
-  await close();
 });
 
 test("a lecture and an assignment play a story in the same player", async ({ lab }) => {
   const route = addressOf({ use: "lecture", title: "Partitions", items: ITEMS });
-  const { page, close } = await lab.open({ route, calm: true });
+  const { page } = await lab.open({ route, calm: true });
   await button(page, "Start").click();
   await reached(page, "partitioned");
   await page.keyboard.press("PageDown");
@@ -235,14 +227,13 @@ test("a lecture and an assignment play a story in the same player", async ({ lab
   await reached(page, "partitioned");
   await button(page, "Next").click();
   await reached(page, "proposed");
-  await close();
 });
 
 test("What if? opens from a story's sweep, and has a link, an embed and a lecture", async ({
   lab,
 }) => {
   const route = "#/scenario/crash-before-proposal/try";
-  const { page, close } = await lab.open({ route, calm: true });
+  const { page } = await lab.open({ route, calm: true });
   const sweep = page.locator("[data-sweep=done]");
   await sweep.filter({ hasText: "/a does not exist" }).waitFor();
   await button(page, "Look closer").click();
@@ -270,11 +261,10 @@ test("What if? opens from a story's sweep, and has a link, an embed and a lectur
     if (address.endsWith(lecture)) await button(page, "Start").click();
     await sweep.locator("[data-handle]", { hasText: "Crash S2" }).waitFor();
   }
-  await close();
 });
 
 test("a term and a zxid explain themselves by mouse and keyboard", async ({ lab }) => {
-  const { page, close } = await lab.open({ route: `${SPLIT_BRAIN}/proposed`, calm: true });
+  const { page } = await lab.open({ route: `${SPLIT_BRAIN}/proposed`, calm: true });
   const text = page.locator("[data-moment=proposed]");
   await text.getByRole("link", { name: "1:4" }).click();
   await page.getByRole("dialog", { name: "zxid" }).getByText("epoch:counter").waitFor();
@@ -285,12 +275,11 @@ test("a term and a zxid explain themselves by mouse and keyboard", async ({ lab 
   await page.keyboard.press("ArrowRight");
   await page.keyboard.press("Escape");
   await page.locator("[data-moment=proposed] [data-term=quorum]:focus").waitFor();
-  await close();
 });
 
 test("a term explains itself by touch, also in an embed and a lecture", async ({ lab }) => {
   const route = `${SPLIT_BRAIN}/partitioned`;
-  const { page, close } = await lab.open({ route, calm: true, size: SIZES.phone });
+  const { page } = await lab.open({ route, calm: true, size: SIZES.phone });
   const link = page.url();
   const lecture = addressOf({ use: "lecture", title: "", items: [...ITEMS] });
   for (const address of [link, link.replace("#", "?embed#"), link.replace(route, lecture)]) {
@@ -303,5 +292,4 @@ test("a term explains itself by touch, also in an embed and a lecture", async ({
     await button(page, "Close").tap();
     await reached(page, "partitioned");
   }
-  await close();
 });

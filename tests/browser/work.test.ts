@@ -31,7 +31,7 @@ async function verdictOf(page: Page): Promise<string> {
 }
 
 test("an editor's draft and an exercise's answer are kept", async ({ lab }) => {
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     calm: true,
     route: "#/learn/answers",
   });
@@ -118,11 +118,10 @@ test("an editor's draft and an exercise's answer are kept", async ({ lab }) => {
   await student.locator("[data-host=s3]:visible").first().click();
   await student.getByRole("button", { name: /^Crash/ }).click();
   await button(student, "Return to the original").waitFor();
-  await close();
 });
 
 test("a link keeps its title and view, and two tabs keep both their settings", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/lab" });
+  const { page } = await lab.open({ calm: true, route: "#/lab" });
   await opened(page);
   await page.getByRole("tab", { name: "Logs" }).click();
   await button(page, "Share").click();
@@ -152,11 +151,10 @@ test("a link keeps its title and view, and two tabs keep both their settings", a
     theme: "dark",
     textSize: "larger",
   });
-  await close();
 });
 
 test("a challenge's attempt and a lesson's answer are kept", async ({ lab }) => {
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     calm: true,
     route: "#/challenge/ack-before-fsync",
   });
@@ -180,11 +178,10 @@ test("a challenge's attempt and a lesson's answer are kept", async ({ lab }) => 
   );
   await page.goBack();
   await crashesLeft(2).waitFor();
-  await close();
 });
 
 test("Review starts with a weak topic, and counts each problem once", async ({ lab }) => {
-  const { page, close } = await lab.open({
+  const { page } = await lab.open({
     calm: true,
     route: "#/learn/practice",
   });
@@ -220,11 +217,10 @@ test("Review starts with a weak topic, and counts each problem once", async ({ l
   expect(await page.evaluate(() => window.localStorage.getItem("zablab.results"))).toMatch(
     /^voter:p:practice:0:1: watches:p:practice:\d:1:$/,
   );
-  await close();
 });
 
 test("the last run survives its tab, and Edit has all of it", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/lab" });
+  const { page } = await lab.open({ calm: true, route: "#/lab" });
   await opened(page);
   await page.evaluate(() => window.zablab.lab.edits.act("crash 2"));
   await waitFor(page, () => window.localStorage.getItem("zablab.lastRun"));
@@ -236,11 +232,10 @@ test("the last run survives its tab, and Edit has all of it", async ({ lab }) =>
   await waitFor(tab, () => window.zablab.lab.canUndo);
   await button(tab, "Edit").click();
   await tab.getByRole("dialog").getByText("crash 2").first().waitFor();
-  await close();
 });
 
 test("a double click makes one draft", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/learn/teach" });
+  const { page } = await lab.open({ calm: true, route: "#/learn/teach" });
   await button(page, "Copy and edit").first().dblclick();
   await page.waitForURL(/teach\/edit/);
   const keys = await page.evaluate(() => Object.keys(window.localStorage));
@@ -249,5 +244,4 @@ test("a double click makes one draft", async ({ lab }) => {
   // Its time tells it from another copy.
   await page.goBack();
   await page.locator(".playlist-row", { hasText: /\d:\d\d:\d\d/ }).waitFor();
-  await close();
 });
