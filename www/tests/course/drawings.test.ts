@@ -17,8 +17,6 @@ import { defined } from "../support/defined";
 import { stepPictureAt } from "../support/step-pictures";
 import { realPort } from "../support/real";
 
-const ignore = (): void => undefined;
-
 const client = spareCore(realPort());
 
 async function sourceOf(id: string) {
@@ -30,8 +28,7 @@ async function sourceOf(id: string) {
 async function openScreen(id: string, mark: string) {
   const { text, script } = await sourceOf(id);
   const run = new BranchingRun(client);
-  const { cursor } = await run.open({ played: script, from: Infinity }, ignore);
-  const record = defined(run.branches.record(cursor.branch));
+  const { record } = await run.open({ played: script, from: Infinity });
   const { picture } = stepPictureAt(record, defined(run.scriptMarks.get(mark)));
   const screen = defined(text.screens.find(({ key }) => key === mark));
   return { text, record, picture, screen };

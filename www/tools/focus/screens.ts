@@ -37,9 +37,7 @@ type PlayedRun = { record: BranchRecord; marks: ReadonlyMap<string, number> };
 
 async function play(simulator: WorkerClient, script: string): Promise<PlayedRun> {
   const run = new BranchingRun(simulator);
-  const { cursor } = await run.open({ played: script, from: Infinity }, () => undefined);
-  const record = run.branches.record(cursor.branch);
-  if (!record) throw new Error("its run has no frames");
+  const { record } = await run.open({ played: script, from: Infinity });
   return { record, marks: run.scriptMarks };
 }
 

@@ -78,10 +78,8 @@ export async function playScript(
 ): Promise<{ record: BranchRecord; marks: ReadonlyMap<string, number> }> {
   const client = spareCore(await simulatorPort());
   const run = new BranchingRun(client);
-  const { cursor } = await run.open({ played, from: Infinity }, () => undefined);
+  const { record } = await run.open({ played, from: Infinity });
   client.close();
-  const record = run.branches.record(cursor.branch);
-  if (!record) throw new Error("its run has no frames");
   return { record, marks: run.scriptMarks };
 }
 

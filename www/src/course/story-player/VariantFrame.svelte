@@ -34,9 +34,7 @@
     if (prepared === null || wanted !== selected) return;
 
     const run = new BranchingRun((spare ??= spareCore()));
-    const { cursor } = await run.open({ prepared, from: Infinity }, () => undefined);
-    const record = run.branches.record(cursor.branch);
-    if (!record) return;
+    const { cursor, record } = await run.open({ prepared, from: Infinity });
 
     // A sweep continues its runs until every timeout has passed, which would squeeze a chart.
     const drawing = screen?.drawing;

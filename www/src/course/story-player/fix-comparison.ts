@@ -17,9 +17,7 @@ export type FixComparison = {
 
 async function play({ text, script }: ScenarioSource, spare: WorkerClient): Promise<JudgedRun> {
   const run = new BranchingRun(spare);
-  const { cursor } = await run.open({ played: script, from: Infinity }, () => undefined);
-  const record = run.branches.record(cursor.branch);
-  if (!record) throw new Error(`the scenario ${text.key} has no run`);
+  const { cursor, record } = await run.open({ played: script, from: Infinity });
   record.close();
   const end = run.scriptMarks.get(text.comparedAt ?? "") ?? cursor.position;
   return { record, end, ending: null, bugs: run.bugs };

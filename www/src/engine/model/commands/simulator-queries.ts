@@ -4,6 +4,7 @@ import type {
   Allowance,
   CauseSearchProgress,
   CommandLine,
+  Done,
   EditorReply,
   EditorTask,
   Exercise,
@@ -13,6 +14,7 @@ import type {
   OtherRun,
   RepeatedRun,
   RepeatRequest,
+  Request,
   SweepProgress,
   TaskRange,
   Variables,
@@ -77,13 +79,13 @@ export class SimulatorQueries {
   }
 
   /** Evaluates a `predict` line from a position, on a copy of the run. Null if it has no answer. */
-  predict(line: string, place: Position): Promise<string | null> {
-    return this.#session.query((run) => run.predict(place, line), null);
+  async predict(line: string, place: Position): Promise<string | null> {
+    return (await this.#askAt(place, { do: "predict", line }))?.answer ?? null;
   }
 
   /** Evaluates a script predicate at a position. */
-  check(predicate: string, place: Position): Promise<boolean> {
-    return this.#session.query((run) => run.check(place, predicate), false);
+  async check(predicate: string, place: Position): Promise<boolean> {
+    return (await this.#askAt(place, { do: "check", predicate }))?.value === true;
   }
 
   /** For each predicate of a task, returns the positions at which its value changes. */
@@ -92,24 +94,19 @@ export class SimulatorQueries {
   }
 
   /** Limits actions to an `allow` line from a position on, and returns their use up to the cursor. */
-  restrict(allow: string, from: number): Promise<Allowance[] | undefined> {
-    return this.#session.query(
-      (run) => run.restrict(this.#playback.cursor, allow, from),
-      undefined,
-    );
+  async restrict(allow: string, from: number): Promise<Allowance[] | undefined> {
+    return (await this.#askAt(this.#playback.cursor, { do: "restrict", allow, from }))?.budget;
   }
 
   /** Completes a zkCli command: the text before its last word, then one candidate per line. */
-  complete(client: string, line: string): Promise<string | undefined> {
-    return this.#session.query(
-      (run) => run.complete(this.#playback.cursor, client, line),
-      undefined,
-    );
+  async complete(client: string, line: string): Promise<string | undefined> {
+    return (await this.#askAt(this.#playback.cursor, { do: "complete", client, line }))?.data;
   }
 
   /** Finds the zkCli commands in typed or pasted text. Returns null if that fails. */
-  readCommands(text: string): Promise<CommandLine[] | null> {
-    return this.#session.query((run) => run.readCommands(text), null);
+  async readCommands(text: string): Promise<CommandLine[] | null> {
+    const done = await this.#ask({ do: "commands", text });
+    return done && (JSON.parse(done.data ?? "[]") as CommandLine[]);
   }
 
   /** Returns a script action as data. Returns null if the line is invalid. */
@@ -161,8 +158,8 @@ export class SimulatorQueries {
   }
 
   /** Creates an exercise from a branch. `settings` are its `given` lines without that keyword. */
-  createExercise(settings: string[], place: Position): Promise<Exercise | null> {
-    return this.#session.query((run) => run.createExercise(place, settings), null);
+  async createExercise(settings: string[], place: Position): Promise<Exercise | null> {
+    return (await this.#askAt(place, { do: "exercise", settings }))?.exercise ?? null;
   }
 
   /** Executes a task of the scenario editor, which leaves the run unchanged. */
@@ -171,12 +168,21 @@ export class SimulatorQueries {
   }
 
   /** Returns a script with a changed exercise. */
-  rewrite(script: string, edit: ExerciseEdit): Promise<string | null> {
-    return this.#session.query((run) => run.rewrite(script, edit), null);
+  async rewrite(script: string, edit: ExerciseEdit): Promise<string | null> {
+    return (await this.#ask({ do: "rewrite", script, edit }))?.data ?? null;
   }
 
   /** Reads a Paxos proposal number with the editor's parser. Returns null if the text is not one. */
-  proposalNumber(text: string): Promise<ProposalNumber | null> {
-    return this.#session.query((run) => run.proposalNumber(text), null);
+  async proposalNumber(text: string): Promise<ProposalNumber | null> {
+    const done = await this.#ask({ do: "number", text });
+    return JSON.parse(done?.data ?? "null") as ProposalNumber | null;
+  }
+
+  #ask(request: Request): Promise<Done | null> {
+    return this.#session.query((run) => run.ask(request), null);
+  }
+
+  #askAt(place: Position, request: Request): Promise<Done | null> {
+    return this.#session.query((run) => run.askAt(place, request), null);
   }
 }

@@ -6,12 +6,10 @@ import { takeRerunNotice } from "../../rerun-notice";
 import type {
   ActionDetails,
   CauseSearchProgress,
-  CommandLine,
   Done,
   EditorReply,
   EditorTask,
   Exercise,
-  ExerciseEdit,
   ExportFormat,
   Frame,
   OtherRun,
@@ -23,7 +21,6 @@ import type {
   StoryView,
   TaskRange,
   Variables,
-  ProposalNumber,
 } from "../../types";
 import { type Steps, stepsOf, UNABRIDGED_STEPS } from "./abridged-steps";
 import { Branches, type BranchLabel } from "./branches";
@@ -83,6 +80,14 @@ export type RunSource =
       /** Set if the user wrote the script, whose commented marks then make it a story. */
       own?: { base: string | null };
     };
+
+type OpenedRun = {
+  cursor: Cursor;
+  /** The record of the cursor's branch. */
+  record: BranchRecord;
+  change: "rerun" | "trace" | null;
+  title: string | null;
+};
 
 const requestOf = (from: RunSource): Request => {
   if ("window" in from) return { do: "window", ...from.window };
@@ -156,10 +161,7 @@ export class BranchingRun {
    * Replaces the run. `change` says how it differs from the stored run, if it does. `onreplace`
    * is called just before the records are replaced, with a preview if loading them will be slow.
    */
-  open(
-    source: RunSource,
-    onreplace: (preview: BranchRecord | null) => void,
-  ): Promise<{ cursor: Cursor; change: "rerun" | "trace" | null; title: string | null }> {
+  open(source: RunSource, onreplace?: (preview: BranchRecord | null) => void): Promise<OpenedRun> {
     return this.serialize(async () => {
       const done = await this.request(requestOf(source));
       const isRerun = takeRerunNotice(done);
@@ -177,7 +179,7 @@ export class BranchingRun {
         "played" in from ? Math.min(from.from, done.view.length) : done.view.position;
       branches.update(done.view.branches);
       const [first, present] = done.frames;
-      onreplace(present && position > UNABRIDGED_STEPS && !isPrepared ? recordOf(present) : null);
+      onreplace?.(present && position > UNABRIDGED_STEPS && !isPrepared ? recordOf(present) : null);
       const record = branches.begin(branch, first ? [first] : [], "zlab" in from);
       this.#branches = branches;
       this.scriptOutline = null;
@@ -193,6 +195,7 @@ export class BranchingRun {
       const isSame = "played" in from || done.value !== false;
       return {
         cursor: { branch, position: at, fraction: 0 },
+        record,
         change: isRerun ? "rerun" : isSame ? null : "trace",
         title: done.view.title ?? null,
       };
@@ -311,21 +314,17 @@ export class BranchingRun {
     });
   }
 
-  #requestAt(place: Position, request: Request): Promise<Done> {
+  /** Sends a request about a position. It must not add or remove steps. */
+  askAt(place: Position, request: Request): Promise<Done> {
     return this.serialize(async () => {
       await this.#seek(place.branch, place.position);
       return this.request(request);
     });
   }
 
-  /** Evaluates a `predict` line from a position, on a copy of the run. */
-  async predict(place: Position, line: string): Promise<string | null> {
-    return (await this.#requestAt(place, { do: "predict", line })).answer ?? null;
-  }
-
-  /** Evaluates a predicate at a position. */
-  async check(place: Position, predicate: string): Promise<boolean> {
-    return (await this.#requestAt(place, { do: "check", predicate })).value === true;
+  /** Sends a request that neither changes the run nor moves the simulator. */
+  ask(request: Request): Promise<Done> {
+    return this.serialize(() => this.#client.ask(request));
   }
 
   /** Executes a task of the scenario editor. Only an export depends on the run and the position. */
@@ -336,47 +335,10 @@ export class BranchingRun {
     });
   }
 
-  /** Returns a script with a changed exercise. */
-  rewrite(script: string, edit: ExerciseEdit): Promise<string | null> {
-    return this.serialize(
-      async () => (await this.#client.ask({ do: "rewrite", script, edit })).data ?? null,
-    );
-  }
-
-  /** Reads a proposal number as books write it. Returns null if the text is not one. */
-  proposalNumber(text: string): Promise<ProposalNumber | null> {
-    return this.serialize(async () => {
-      const { data } = await this.#client.ask({ do: "number", text });
-      return JSON.parse(data ?? "null") as ProposalNumber | null;
-    });
-  }
-
-  /** Creates an exercise from a branch, with its question at a position. */
-  async createExercise(place: Position, settings: string[]): Promise<Exercise | null> {
-    return (await this.#requestAt(place, { do: "exercise", settings })).exercise ?? null;
-  }
-
   judge(range: TaskRange): Promise<number[][] | null> {
     return this.serialize(
       async () => (await this.request({ do: "judge", ...range })).changes ?? null,
     );
-  }
-
-  /** Sets the fault budget, and returns its use up to a position. */
-  async restrict(place: Position, allow: string, from: number): Promise<Done["budget"]> {
-    return (await this.#requestAt(place, { do: "restrict", allow, from })).budget;
-  }
-
-  /** Completes the last word of a zkCli command at a position. */
-  async complete(place: Position, client: string, line: string): Promise<string | undefined> {
-    return (await this.#requestAt(place, { do: "complete", client, line })).data;
-  }
-
-  readCommands(text: string): Promise<CommandLine[]> {
-    return this.serialize(async () => {
-      const { data = "[]" } = await this.#client.ask({ do: "commands", text });
-      return JSON.parse(data) as CommandLine[];
-    });
   }
 
   /** Returns script actions and exact steps as data. An invalid line yields null. */
