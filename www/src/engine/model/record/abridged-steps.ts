@@ -17,11 +17,11 @@ export const isOmitted = (frame: Frame): frame is OmittedFrame => "periodFrom" i
 
 const NONE: never[] = [];
 
-export function omittedFrame(position: number, at_us: number, periodFrom: number): OmittedFrame {
+/** Returns a frame in which nothing happens. */
+export function emptyFrame(position: number, at_us: number): Frame {
   return {
     position,
     at_us,
-    periodFrom,
     step: null,
     narration: NONE,
     noise: false,
@@ -37,6 +37,10 @@ export function omittedFrame(position: number, at_us: number, periodFrom: number
     held: null,
     broken: NONE,
   };
+}
+
+export function omittedFrame(position: number, at_us: number, periodFrom: number): OmittedFrame {
+  return Object.assign(emptyFrame(position, at_us), { periodFrom });
 }
 
 /** Returns the steps in a response to `advance` or `frames`, with complete frames. */

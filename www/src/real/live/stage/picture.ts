@@ -1,13 +1,13 @@
 // The pictures of a live ensemble: from the recording, or else from the status.
 import type {
   ClientFrame,
-  Frame,
   Hex,
   LogColumns,
   LogEntry,
   SentenceArg,
   ServerState,
 } from "../../../engine/types";
+import { emptyFrame } from "../../../engine/model/record/abridged-steps";
 import { DataHistory } from "../../../engine/model/record/data-history";
 import { NO_FACTS } from "../../../engine/model/record/facts";
 import { isSameZxid } from "../../../engine/model/zxid";
@@ -25,24 +25,7 @@ export const CLIENTS_SHOWN = 6;
 
 const NO_ZXID = parseZxid("0x0");
 const NO_DATA = new DataHistory().at([], 0);
-const NO_STEP: Frame = {
-  position: 0,
-  at_us: 0,
-  step: null,
-  narration: [],
-  noise: false,
-  mark: null,
-  servers: [],
-  trees: [],
-  clients: [],
-  filled: [],
-  faults: null,
-  cuts: null,
-  sent: [],
-  ended: [],
-  held: null,
-  broken: [],
-};
+const NO_STEP = emptyFrame(0, 0);
 
 /** The oldest open sessions, so that short-lived ones do not move the others, and the selected one. */
 function shownClients(
