@@ -1,4 +1,6 @@
 // User preferences, saved in local storage if it is available. See also i18n/language-preference.ts.
+import { MediaQuery } from "svelte/reactivity";
+
 import { readText, removeStored, writeText } from "../engine/model/storage/browser-storage";
 
 export const THEMES = ["auto", "light", "dark"] as const;
@@ -47,65 +49,28 @@ const DEFAULTS: Saved = {
 
 export class Settings {
   #saved = $state.raw<Saved>(load());
-  #systemReducesMotion = $state(false);
+  readonly #systemReducesMotion = new MediaQuery("prefers-reduced-motion: reduce");
+
+  readonly theme = $derived(this.#saved.theme);
+  readonly textSize = $derived(this.#saved.textSize);
+  readonly heartbeats = $derived(this.#saved.heartbeats);
+  readonly everyMessage = $derived(this.#saved.everyMessage);
+  readonly simple = $derived(this.#saved.simple);
+  readonly letters = $derived(this.#saved.letters);
+  readonly inspectorWidth = $derived(this.#saved.inspectorWidth);
+  readonly inspectorFolded = $derived(this.#saved.inspectorFolded);
+  readonly ruleOpen = $derived(this.#saved.ruleOpen);
+  readonly consoleHeight = $derived(this.#saved.consoleHeight);
+  /** The page's own "reduce motion" option. */
+  readonly calm = $derived(this.#saved.calm);
 
   constructor() {
-    const query = window.matchMedia("(prefers-reduced-motion: reduce)");
-    this.#systemReducesMotion = query.matches;
-    query.addEventListener("change", () => {
-      this.#systemReducesMotion = query.matches;
-    });
     this.#apply();
-  }
-
-  get theme(): Theme {
-    return this.#saved.theme;
-  }
-
-  get textSize(): TextSize {
-    return this.#saved.textSize;
-  }
-
-  get heartbeats(): boolean {
-    return this.#saved.heartbeats;
-  }
-
-  get everyMessage(): boolean {
-    return this.#saved.everyMessage;
-  }
-
-  get simple(): boolean {
-    return this.#saved.simple;
-  }
-
-  get letters(): boolean {
-    return this.#saved.letters;
-  }
-
-  get inspectorWidth(): number {
-    return this.#saved.inspectorWidth;
-  }
-
-  get inspectorFolded(): boolean {
-    return this.#saved.inspectorFolded;
-  }
-
-  get ruleOpen(): boolean {
-    return this.#saved.ruleOpen;
-  }
-
-  get consoleHeight(): number {
-    return this.#saved.consoleHeight;
-  }
-
-  /** The page's own "reduce motion" option. */
-  get calm(): boolean {
-    return this.#saved.calm;
   }
 
   /** True if the page's option or the operating system asks for reduced motion. */
   get reduced(): boolean {
-    return this.#saved.calm || this.#systemReducesMotion;
+    return this.calm || this.#systemReducesMotion.current;
   }
 
   set<K extends keyof Saved>(key: K, value: Saved[K]): void {
@@ -125,11 +90,16 @@ export class Settings {
   }
 
   #apply(): void {
-    const { dataset } = document.documentElement;
-    if (this.theme === "auto") delete dataset["theme"];
-    else dataset["theme"] = this.theme;
-    dataset["textSize"] = this.textSize;
+    applyTheme(this.theme);
+    document.documentElement.dataset["textSize"] = this.textSize;
   }
+}
+
+/** Sets the theme of this document without changing the user's saved setting. */
+export function applyTheme(theme: Theme): void {
+  const { dataset } = document.documentElement;
+  if (theme === "auto") delete dataset["theme"];
+  else dataset["theme"] = theme;
 }
 
 function stored(): Record<string, unknown> {

@@ -8,11 +8,11 @@
   import { t } from "../../i18n/t.svelte";
   import { sweepIn, withSweep } from "../../lab/what-if/sweep-query";
   import Icon from "../../ui/Icon.svelte";
-  import type { Settings } from "../../ui/settings.svelte";
+  import { applyTheme, type Settings } from "../../ui/settings.svelte";
   import { ParentChannel } from "./parent-channel";
   import { parseOptions } from "./url-options";
   import Player from "./Player.svelte";
-  import { applyTheme, EmbedSession } from "./embed-session.svelte";
+  import { EmbedSession } from "./embed-session.svelte";
 
   let { settings, visit }: { settings: Settings; visit: { link: string | null } } = $props();
 

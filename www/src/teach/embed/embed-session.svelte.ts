@@ -6,20 +6,13 @@ import type { Topic } from "../../engine/model/reruns/what-if.svelte";
 import { actionsOf, DEFAULT, scriptOf } from "../../engine/model/setups/presets";
 import { sweepIn } from "../../lab/what-if/sweep-query";
 import { openAddress } from "../../manual/open-address";
-import type { Theme } from "../../ui/settings.svelte";
+import { applyTheme } from "../../ui/settings.svelte";
 import type { StageView } from "../../ui/views";
 import type { Command, ParentChannel } from "./parent-channel";
 import type { Options } from "./url-options";
 
 /** A lower frame has no room for the text of a story. */
 const STORY_HEIGHT_MIN_PX = 420;
-
-/** Sets the theme of this frame without changing the user's saved setting. */
-export function applyTheme(theme: Theme): void {
-  const { dataset } = document.documentElement;
-  if (theme === "auto") delete dataset["theme"];
-  else dataset["theme"] = theme;
-}
 
 /** The state of an embed. Commands are executed one at a time, in order of arrival. */
 export class EmbedSession {
@@ -33,7 +26,8 @@ export class EmbedSession {
   sweep = $state.raw<Topic | null>(null);
   /** The fragment of the open run, or null until one is open. */
   address = $state<string | null>(null);
-  #chosenView = $state<StageView | null>(null);
+  /** The view that the options or the parent page ask for. */
+  view = $state<StageView | null>(null);
   readonly #options: Options;
   readonly #parent: ParentChannel;
   #queue: Promise<void> = Promise.resolve();
@@ -42,12 +36,7 @@ export class EmbedSession {
     this.lab = lab;
     this.#options = options;
     this.#parent = parent;
-    this.#chosenView = options.view;
-  }
-
-  /** The view that the options or the parent page ask for. */
-  get view(): StageView | null {
-    return this.#chosenView;
+    this.view = options.view;
   }
 
   /** The URL that opens the same content outside the embed. */
@@ -90,7 +79,7 @@ export class EmbedSession {
       case "setTheme":
         return applyTheme(command.theme);
       case "setView":
-        this.#chosenView = command.view;
+        this.view = command.view;
         return;
       case "setLang": {
         // A query parameter applies to this frame only and is not saved.
