@@ -1,27 +1,15 @@
 // Writes the placeholders of each message as a type, because TypeScript sees only `string` in a
 // JSON file. `npm run check` runs this first, and then rejects a call that lacks an argument.
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 
-import { type Message, placeholders } from "../src/i18n/format.ts";
+import { placeholders } from "../src/i18n/format.ts";
 import { LANGUAGES } from "../src/i18n/language.ts";
-import { bugMessages } from "./messages.ts";
+import { readMessages } from "./messages.ts";
 
 const OUTPUT = new URL("../src/i18n/placeholders.d.ts", import.meta.url);
 
-function allMessages(): [key: string, Message][] {
-  return LANGUAGES.flatMap((language) => {
-    const directory = new URL(`../../messages/${language}/`, import.meta.url);
-    const files = readdirSync(directory).filter((file) => file.endsWith(".json"));
-    const catalogues = files.map(
-      (file) =>
-        JSON.parse(readFileSync(new URL(file, directory), "utf8")) as Record<string, Message>,
-    );
-    return [...catalogues, bugMessages(language)].flatMap((one) => Object.entries(one));
-  });
-}
-
 const names = new Map<string, Set<string>>();
-for (const [key, message] of allMessages()) {
+for (const [key, message] of LANGUAGES.map(readMessages).flatMap((all) => Object.entries(all))) {
   for (const name of placeholders(message)) names.set(key, (names.get(key) ?? new Set()).add(name));
 }
 

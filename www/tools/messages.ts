@@ -1,5 +1,6 @@
 // Provides the messages of each language as three modules, the parts of src/i18n/fetch-messages.ts.
 // `messages:index` imports each of them on demand.
+import { readdirSync, readFileSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -8,6 +9,8 @@ import type { Plugin } from "vite";
 
 import { BUG_MESSAGES } from "../src/engine/bug-definitions.ts";
 import type { Part } from "../src/i18n/fetch-messages.ts";
+import type { Message } from "../src/i18n/format.ts";
+import type { Key } from "../src/i18n/keys.ts";
 import { type Language, LANGUAGES } from "../src/i18n/language.ts";
 
 const MESSAGES = fileURLToPath(new URL("../../messages", import.meta.url));
@@ -31,6 +34,15 @@ export function bugMessages(language: Language): Record<string, string> {
   return Object.fromEntries(
     Object.entries(BUG_MESSAGES).map(([key, texts]) => [key, texts[language]]),
   );
+}
+
+/** Reads all messages of a language. */
+export function readMessages(language: Language): Record<Key, Message> {
+  const directory = join(MESSAGES, language);
+  const catalogues = readdirSync(directory)
+    .filter((name) => name.endsWith(".json"))
+    .map((name) => JSON.parse(readFileSync(join(directory, name), "utf8")) as object);
+  return Object.assign(bugMessages(language), ...catalogues) as Record<Key, Message>;
 }
 
 const MODULES = LANGUAGES.flatMap((language) => PARTS.map((part) => ({ language, part })));

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { Marked } from "marked";
 import { expect, test } from "vitest";
 
+import { readMessages } from "../../tools/messages";
 import { DOCS, IMAGES } from "../../tools/screenshots/paths";
-import { readMessages } from "../../tools/screenshots/tab";
 
 const TUTORIALS = join(DOCS, "tutorials");
 /** The screenshots are part of zablab.html. */

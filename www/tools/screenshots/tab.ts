@@ -1,5 +1,4 @@
 // A browser tab that finds controls by their messages, so that one script serves both languages.
-import { readdirSync, readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 
@@ -9,8 +8,8 @@ import type { LabApi } from "../../src/engine/model/api.ts";
 import type { Key } from "../../src/i18n/keys.ts";
 import { type Args, format, type Message } from "../../src/i18n/format.ts";
 import type { Language } from "../../src/i18n/language.ts";
-import { bugMessages } from "../messages.ts";
-import { IMAGES, WWW } from "./paths.ts";
+import { readMessages } from "../messages.ts";
+import { IMAGES } from "./paths.ts";
 
 export type LabWindow = { zablab: { lab: LabApi } };
 
@@ -26,15 +25,6 @@ const CONTROL_ROLES = ["link", "tab", "menuitem", "menuitemradio", "radio"] as c
 /** Opens a route of the built page, or a whole URL, as a new visitor. Motion is off by default. */
 export type OpenTab = (address: string, options?: { hasMotion: boolean }) => Promise<Tab>;
 
-/** Reads all messages of a language. */
-export function readMessages(language: string): Record<Key, Message> {
-  const directory = join(WWW, "../messages", language);
-  const catalogues = readdirSync(directory)
-    .filter((name) => name.endsWith(".json"))
-    .map((name) => JSON.parse(readFileSync(join(directory, name), "utf8")) as object);
-  return Object.assign(bugMessages(language as Language), ...catalogues) as Record<Key, Message>;
-}
-
 export class Tab {
   readonly page: Page;
   readonly language: string;
@@ -43,7 +33,7 @@ export class Tab {
   constructor(page: Page, language: string) {
     this.page = page;
     this.language = language;
-    this.#messages = readMessages(language);
+    this.#messages = readMessages(language as Language);
   }
 
   text(key: Key, args: Args = {}): string {
