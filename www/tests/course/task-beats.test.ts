@@ -1,11 +1,12 @@
 // A task's turns flow like free play, as far as the lesson has introduced them.
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 
 import { openLesson } from "../../src/course/lesson/open-lesson";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import type { FlightNow } from "../../src/engine/model/picture/picture";
 import { readingTime } from "../../src/i18n/caption";
 import { textOf } from "../../src/i18n/parts";
+import { drawFrames, stubFrames } from "../support/animation-frames";
 import { defined } from "../support/defined";
 import { realPort } from "../support/real";
 
@@ -14,9 +15,7 @@ const FRAME_MS = 50;
 type Shot = { text: string; flights: FlightNow[] };
 
 async function openTask(address: string) {
-  const frames: FrameRequestCallback[] = [];
-  vi.stubGlobal("requestAnimationFrame", (frame: FrameRequestCallback) => frames.push(frame));
-  vi.stubGlobal("cancelAnimationFrame", () => frames.splice(0));
+  stubFrames();
   const lab = new Lab(realPort(), { readingTime });
   const { lesson, ready } = defined(await openLesson(lab, `#/lesson/${address}`));
   await ready;
@@ -29,7 +28,7 @@ async function openTask(address: string) {
     let isDone = false;
     void command.finally(() => (isDone = true));
     while (!isDone || lab.playing) {
-      for (const frame of frames.splice(0)) frame((now += FRAME_MS));
+      drawFrames((now += FRAME_MS));
       const text = textOf(player.caption?.parts() ?? []);
       if (lab.playing) shots.push({ text, flights: defined(lab.picture).flights });
       await new Promise(setImmediate);

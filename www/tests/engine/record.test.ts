@@ -6,6 +6,7 @@ import { BranchRecord, GapError } from "../../src/engine/model/record/branch-rec
 import election from "../fixtures/election.txt?raw";
 import { delivered, flight, frame, lost, server, shown } from "../support/frames";
 import { playedFrames } from "../support/real";
+import { recordOf } from "../support/step-pictures";
 
 const ELECTION = await playedFrames(election);
 
@@ -104,8 +105,7 @@ describe("a record", () => {
     await fc.assert(
       fc.property(runs, (list) => {
         const frames = framesOf(list);
-        const record = new BranchRecord();
-        record.append(frames);
+        const record = recordOf(frames);
         expectFold(record, frames);
       }),
       { numRuns: 40 },
@@ -125,8 +125,7 @@ describe("a record", () => {
             (one) => one.position > at,
           ),
         ];
-        const record = new BranchRecord();
-        record.append(all);
+        const record = recordOf(all);
         const fork = record.fork(at);
         fork.append(joined);
         expectFold(fork, joined);
@@ -142,8 +141,7 @@ describe("a record", () => {
   });
 
   test("skips known frames and rejects a gap", () => {
-    const record = new BranchRecord();
-    record.append(ELECTION.slice(0, 10));
+    const record = recordOf(ELECTION.slice(0, 10));
     record.append(ELECTION.slice(5, 12));
     expect(record.length).toBe(12);
     expect(() => record.append(ELECTION.slice(13))).toThrow(GapError);
@@ -151,8 +149,7 @@ describe("a record", () => {
   });
 
   test("equals the accumulated state of the recorded election", () => {
-    const record = new BranchRecord();
-    record.append(ELECTION);
+    const record = recordOf(ELECTION);
     expectFold(record, ELECTION);
     const marks = ELECTION.filter((one) => one.mark !== null);
     expect(record.marks()).toEqual(marks.map(({ position, mark }) => ({ position, mark })));
@@ -161,16 +158,14 @@ describe("a record", () => {
 
 /** A message that is sent at step 1, with steps up to `end`. */
 function journey(end: Partial<Frame>, ...between: Partial<Frame>[]): BranchRecord {
-  const record = new BranchRecord();
   const middle = between.map((more, n) => frame(n + 2, (n + 2) * 10_000, { ...shown, ...more }));
   const last = middle.length + 2;
-  record.append([
+  return recordOf([
     frame(0, 0),
     frame(1, 10_000, { ...shown, sent: [flight("1a.1")] }),
     ...middle,
     frame(last, last * 10_000, { ...shown, ...end }),
   ]);
-  return record;
 }
 
 const first = (record: BranchRecord, position: number, fraction = 0) =>
@@ -255,8 +250,7 @@ describe("a message", () => {
   });
 
   test("is blocked if its link already was", () => {
-    const record = new BranchRecord();
-    record.append([
+    const record = recordOf([
       frame(0, 0, { cuts: [{ from: "s1", to: "s2" }] }),
       frame(1, 10_000, { ...shown, sent: [flight("1a.1"), flight("2a.1", { to: "s3" })] }),
     ]);
@@ -283,8 +277,7 @@ describe("a message", () => {
   });
 
   test("is hidden if it is a heartbeat, unless heartbeats are shown", () => {
-    const record = new BranchRecord();
-    record.append([
+    const record = recordOf([
       frame(0, 0),
       frame(1, 1_000, { sent: [flight("1a.1", { quiet: true })] }),
       frame(2, 2_000, shown),
@@ -297,9 +290,8 @@ describe("a message", () => {
 });
 
 test("finds 200 messages in flight among thousands of steps", () => {
-  const record = new BranchRecord();
   const sent = Array.from({ length: 200 }, (_, n) => flight(`${n}a.1`));
-  record.append([
+  const record = recordOf([
     frame(0, 0, { servers: [1, 2, 3, 4, 5, 6, 7].map((sid) => server(sid)) }),
     frame(1, 1_000, { ...shown, sent }),
     ...Array.from({ length: 2_000 }, (_, n) => frame(n + 2, 2_000 + n * 100, n % 2 ? shown : {})),
@@ -313,7 +305,8 @@ test("finds 200 messages in flight among thousands of steps", () => {
 test("a real client leaves the picture while it has no connection and no session", () => {
   const client = (gone: boolean) =>
     ({ host: "c1", server: null, pending: [], claims: [], gone }) as unknown as ClientFrame;
-  const record = new BranchRecord();
-  record.append([false, true, false].map((gone, at) => frame(at, at, { clients: [client(gone)] })));
+  const record = recordOf(
+    [false, true, false].map((gone, at) => frame(at, at, { clients: [client(gone)] })),
+  );
   expect([0, 1, 2].map((at) => picture(record, at).clients.length)).toEqual([1, 0, 1]);
 });
