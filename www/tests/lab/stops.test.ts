@@ -56,3 +56,15 @@ test("a film shows the chosen lines in order, and none of the others", async () 
   expect(times).toEqual(times.toSorted((a, b) => a - b));
   expect(stills.some(({ picture }) => picture.flights.length > 0)).toBe(true);
 });
+
+test.each([
+  ["NOTIFICATION", /wins the election/],
+  ["LEADERINFO", /proposes epoch 2/],
+  ["NEWLEADER", /starts serving/],
+])("in a film, %s travels under the line of its own phase", async (kind, line) => {
+  const { record, stops } = await clicked(freePlayScript(FREE_PLAY), "crash 3");
+  const first = filmOf(record, 0, stops, []).find(({ picture }) =>
+    picture.flights.some(({ flight, isBackground }) => flight.kind === kind && !isBackground),
+  );
+  expect(first?.caption).toMatch(line);
+});

@@ -18,30 +18,33 @@ export type ImageText = {
 
 const MARGIN = 22;
 const PADDING = 16;
-const FONT = { size: 19, lineHeight: 26, weight: 600 };
-const TIME_WIDTH = 100;
+const IMAGE_FONT = { size: 19, lineHeight: 26, weight: 600 };
+/** An animation is read from the back of a room, and has no other text on its slide. */
+const ANIMATION_FONT = { size: 28, lineHeight: 35, weight: 600 };
+const TIME_EMS = 5.25;
 const PNG_SCALE = 2;
 
 /** Returns an SVG document with the known-bug warning above the drawing and the caption below. */
 export function composeImage(drawing: Drawing, text: ImageText, paint: Paint): Drawing {
   const { width } = drawing;
-  const widthOf = (line: string): number => estimate(line, FONT.size, FONT.weight);
+  const { size, lineHeight, weight } = text.captions ? ANIMATION_FONT : IMAGE_FONT;
+  const widthOf = (line: string): number => estimate(line, size, weight);
   const warning = wrapText(text.warning, width - 2 * MARGIN, widthOf);
   const wrap = (caption: string): string[] =>
-    wrapText(caption, width - 3 * MARGIN - TIME_WIDTH, widthOf);
+    wrapText(caption, width - 3 * MARGIN - TIME_EMS * size, widthOf);
   const caption = wrap(text.caption);
   const rows = Math.max(1, caption.length, ...(text.captions ?? []).map((one) => wrap(one).length));
-  const top = warning.length > 0 ? PADDING + warning.length * FONT.lineHeight : 0;
+  const top = warning.length > 0 ? PADDING + warning.length * lineHeight : 0;
   const bottom = top + drawing.height;
-  const height = bottom + 2 * PADDING + rows * FONT.lineHeight;
+  const height = bottom + 2 * PADDING + rows * lineHeight;
 
-  const band = (y: number, size: number, color: string): string =>
-    `<rect y="${y}" width="${width}" height="${size}"${paint("fill", `var(--${color})`)}/>`;
+  const band = (y: number, depth: number, color: string): string =>
+    `<rect y="${y}" width="${width}" height="${depth}"${paint("fill", `var(--${color})`)}/>`;
   const write = (lines: string[], y: number, color: string, anchor = "start"): string[] =>
     lines.map((line, index) => {
       const x = anchor === "start" ? MARGIN : width - MARGIN;
-      const position = `x="${x}" y="${y + (index + 0.75) * FONT.lineHeight}" text-anchor="${anchor}"`;
-      const font = `font-size="${FONT.size}" font-weight="${FONT.weight}"`;
+      const position = `x="${x}" y="${y + (index + 0.75) * lineHeight}" text-anchor="${anchor}"`;
+      const font = `font-size="${size}" font-weight="${weight}"`;
       return `<text ${position} ${font}${paint("fill", `var(--${color})`)}>${escapeXml(line)}</text>`;
     });
   const svg = [

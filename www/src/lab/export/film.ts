@@ -1,7 +1,7 @@
 // Plays the chosen stops of a run into a list of stills, without moving the lab's cursor.
 import { type Drawn, type Picture, pictureAt } from "../../engine/model/picture/picture";
 import { BeatShow, type BeatStage } from "../../engine/model/playback/beats/beat-show";
-import { flowingExcerpt } from "../../engine/model/playback/beats/excerpt";
+import { excerptOf, flowingExcerpt } from "../../engine/model/playback/beats/excerpt";
 import { FLOW } from "../../engine/model/playback/beats/pace";
 import type { Instant } from "../../engine/model/playback/beats/stretch";
 import { SegmentPlayer } from "../../engine/model/playback/segment-player";
@@ -12,9 +12,11 @@ import type { Stop } from "../transcript/stops";
 export type Still = { picture: Picture; caption: string; ms: number };
 
 const FRAME_MS = 100;
+/** The least time for which the result of a line stays. */
+const RESULT_MS = 1_200;
 const DRAWN: Drawn = { heartbeats: false, reducedMotion: false, hasTranscript: true };
 
-/** Each stop's line stays while the run flows to the next stop. A dropped stop is cut out. */
+/** A line is shown from the start of its phase. The way to a dropped stop is cut out. */
 export function filmOf(
   record: BranchRecord,
   branch: number,
@@ -39,13 +41,25 @@ export function filmOf(
 
   const instantOf = ({ position }: Stop): Instant => ({ position, at_us: record.timeAt(position) });
 
+  const phases = stops
+    .map((stop) => ({ stop, start: stop.line ? excerptOf(record, stop.line).from : stop.position }))
+    .sort((a, b) => a.start - b.start);
+
+  /** Of the phases that are under way, the one that has begun last is the one that moves. */
+  function captionAt({ position }: Instant, passed: Stop): string {
+    const { stop = passed } =
+      phases.findLast(({ stop, start }) => start <= position && stop.position > passed.position) ??
+      {};
+    return isKept(stop) ? stop.title : "";
+  }
+
   function flow(from: Stop, to: Stop): void {
     let at = instantOf(from);
     const moveTo = (instant: Instant): boolean => ((at = instant), true);
     const show = new BeatShow(record, stage, { at, pace: FLOW, moveTo });
     const excerpt = flowingExcerpt(record, from.position, to.position);
     const player = new SegmentPlayer(() => show.playExcerpt(excerpt));
-    while (player.advance(FRAME_MS)) add(at, isKept(from) ? from.title : "", FRAME_MS);
+    while (player.advance(FRAME_MS)) add(at, captionAt(at, from), FRAME_MS);
   }
 
   for (const [index, stop] of stops.entries()) {
@@ -54,7 +68,10 @@ export function filmOf(
     if (before && !isKept(before)) stage.motion = null;
     if (before) flow(before, stop);
     stage.caption = null;
-    add(instantOf(stop), stop.title, readingMs(stop.title));
+
+    const shownMs =
+      FRAME_MS * (stills.length - 1 - stills.findLastIndex((one) => one.caption !== stop.title));
+    add(instantOf(stop), stop.title, Math.max(RESULT_MS, readingMs(stop.title) - shownMs));
   }
   return stills;
 }

@@ -1,24 +1,25 @@
 // The stops of a run that has no screens: the lines of its transcript, and its end.
 import { COLOR_PATH } from "../../engine/model/picture/value-colors";
 import type { BranchRecord } from "../../engine/model/record/branch-record";
+import type { Line } from "../../engine/model/record/lines";
 import { formatSeconds } from "../../i18n/format";
 import { textOf } from "../../i18n/parts";
 import { restRow, rowsOf } from "./rows";
 
 /** `title` is the text of the line, or of the state at the end. */
-export type Stop = { position: number; title: string; isLine: boolean };
+export type Stop = { position: number; title: string; line: Line | null };
 
 /** Returns the stops at `from` and `to`, and those of the lines between them. */
 export function stopsBetween(record: BranchRecord, from: number, to: number): Stop[] {
   const lines = record.lines.upTo(to).filter(({ position }) => position >= from);
   const stops = rowsOf(record, lines, ({ sentences }) => sentences)
-    .map(({ position, parts }) => ({ position, title: textOf(parts), isLine: true }))
+    .map(({ position, parts, line }) => ({ position, title: textOf(parts), line }))
     .sort((a, b) => a.position - b.position);
 
   const stateAt = (position: number): Stop => {
     const [rest] = restRow(record, position);
     const title = textOf(rest?.parts ?? []) || formatSeconds(record.timeAt(position), 3);
-    return { position, title, isLine: false };
+    return { position, title, line: null };
   };
   if (stops[0]?.position !== from) stops.unshift(stateAt(from));
   if (stops.at(-1)?.position !== to) stops.push(stateAt(to));
