@@ -14,9 +14,12 @@ test("a run begins at its first action, and keeps its chosen stops everywhere", 
   await opened(page);
   await page.evaluate(() => window.zablab.lab.edits.act("crash 3"));
 
+  await page.locator("[data-host=s3]").click();
   await button("Present").click();
   await button(/^Step 1\//).waitFor();
   await page.getByText("S3, the leader, crashes.").first().waitFor();
+  expect(await page.locator("[data-transcript]").innerText()).not.toContain("wins");
+  expect(await page.locator("[data-host][aria-pressed=true]").count()).toBe(0);
   await button(/^Next$/).click();
   await button(/^Step 2\//).waitFor();
   await page.keyboard.press("PageUp");

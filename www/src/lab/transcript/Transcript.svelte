@@ -22,13 +22,24 @@
     told?: (line: Line) => readonly Narration[];
     /** True if the caption follows directly, and so stands for the current line. */
     omitsCaption?: boolean;
+    /** True if the lines after the cursor would give the outcome away. */
+    hidesLater?: boolean;
     /** Shown under the current line. */
     evidence?: Snippet | undefined;
     /** Shown while there is no line. */
     empty?: string;
     onreplay: (line: Line) => void;
   };
-  let { lab, after = -1, told, omitsCaption = false, evidence, empty, onreplay }: Props = $props();
+  let {
+    lab,
+    after = -1,
+    told,
+    omitsCaption = false,
+    hidesLater = false,
+    evidence,
+    empty,
+    onreplay,
+  }: Props = $props();
 
   const PAGE = 40;
   const LATER_MAX = 12;
@@ -48,7 +59,7 @@
     return lines.filter((line) => line.position > first);
   });
   const later = $derived.by(() => {
-    if (!record || seenPosition <= end || lab.futureHidden) return [];
+    if (!record || seenPosition <= end || lab.futureHidden || hidesLater) return [];
     const count = record.lines.count(seenPosition) - record.lines.count(end);
     return record.lines.upTo(seenPosition, Math.max(0, count)).slice(0, count && LATER_MAX);
   });

@@ -42,6 +42,7 @@
     {evidence}
     after={setupEnd}
     omitsCaption={viewport.phone}
+    hidesLater={workspace.presenting}
     empty={setupEnd < 0 ? "" : t("transcript.empty")}
     onreplay={(line) => lab.player.replayLine(line)}
   />

@@ -12,7 +12,7 @@
   import { firstOwnAction, keptStops, ownStops, type Stop } from "../transcript/stops";
   import type { Workspace } from "./workspace.svelte";
 
-  let { lab, workspace }: { lab: LabWith<"player">; workspace: Workspace } = $props();
+  let { lab, workspace }: { lab: LabWith<"player" | "select">; workspace: Workspace } = $props();
 
   let isReady = $state(false);
   let isChoosing = $state(false);
@@ -52,12 +52,14 @@
 
   function jump(stop: Stop | undefined): void {
     target = undefined;
+    lab.select(null);
     if (stop) lab.player.showLine(stop.position);
   }
 
   function next(): void {
     if (lab.playing && target && target.position > lab.position) return jump(target);
     target = stops[index + 1];
+    lab.select(null);
     if (target) lab.player.playToLine(target.position);
     else void stepForward(lab, { chapter: true });
   }
