@@ -71,9 +71,9 @@ test("the way back to a lesson survives further detours and a reload", async ({ 
   expect(await axeFindings(page)).toEqual([]);
 });
 
-test("an answer counts even if the lesson is left before the simulator has loaded", async ({
-  lab,
-}) => {
+const EXITS = ["#/lesson/write-path/end", "#/learn"];
+
+test.for(EXITS)("an answer counts if %s opens before the simulator", async (next, { lab }) => {
   let release = (): void => undefined;
   const held = new Promise<void>((resolve) => (release = resolve));
   const { page } = await lab.open({
@@ -86,9 +86,11 @@ test("an answer counts even if the lesson is left before the simulator has loade
   const answer = page.locator("[data-mode=question] [data-answer]").first();
   while (!(await answer.isVisible())) await page.keyboard.press("PageDown", { delay: 100 });
   await answer.click();
-  await page.evaluate(() => (window.location.hash = "#/lesson/write-path/end"));
+  await page.evaluate((hash) => (window.location.hash = hash), next);
   await page.locator(".lesson").waitFor({ state: "detached" });
   release();
+  await page.waitForFunction(() => localStorage.getItem("zablab.results")?.includes("write-path"));
+  await page.evaluate(() => (window.location.hash = "#/lesson/write-path/end"));
   await page.getByRole("link", { name: "Next lesson" }).waitFor();
 });
 

@@ -1,6 +1,6 @@
 <!-- The page of a lesson. It has its own simulator, so the lab keeps its run. -->
 <script lang="ts">
-  import { onDestroy, untrack } from "svelte";
+  import { untrack } from "svelte";
 
   import { openInLab, ownLab } from "../../course/challenge/page-lab.svelte";
   import { readingTime } from "../../i18n/caption";
@@ -37,16 +37,19 @@
   /** The address that this page last put in the URL. */
   let written = "";
 
-  onDestroy(() => {
-    visits += 1;
-    void open?.lesson.close();
-  });
-  ownLab(lab, () => settings.reduced);
+  ownLab(lab, () => settings.reduced, close);
   keepStep(() => (isRestored ? open : null));
 
-  async function load(address: string): Promise<void> {
-    const current = ++visits;
+  /** An answer that the simulator has yet to judge is recorded before this resolves. */
+  function close(): Promise<void> {
+    visits += 1;
     closing = open?.lesson.close() ?? closing;
+    return closing;
+  }
+
+  async function load(address: string): Promise<void> {
+    void close();
+    const current = visits;
     open = null;
     isRestored = false;
     await closing;

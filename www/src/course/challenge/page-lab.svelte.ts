@@ -6,8 +6,11 @@ import type { Lab } from "../../engine/model/lab.svelte";
 import { linkQuery } from "../../engine/model/storage/share-link-query";
 import { type Arrangement, LINE_UP_MAX } from "../../stage/ensemble/layout/types";
 
-/** Ties a simulator to the component that is initializing. Call it after the component's `onDestroy`. */
-export function ownLab(lab: Lab, isReduced: () => boolean): void {
+/**
+ * Ties a simulator to the component that is initializing. Call it after its `onDestroy`.
+ * `close` is called when the component is destroyed, and the simulator lasts until it resolves.
+ */
+export function ownLab(lab: Lab, isReduced: () => boolean, close?: () => Promise<void>): void {
   // For the browser tests and the developer console.
   const outer = Object.getOwnPropertyDescriptor(window, "zablab");
   Object.defineProperty(window, "zablab", { value: { lab }, configurable: true });
@@ -15,7 +18,8 @@ export function ownLab(lab: Lab, isReduced: () => boolean): void {
   $effect(() => lab.player.configure({ reducedMotion: isReduced() }));
 
   onDestroy(() => {
-    lab.dispose();
+    if (close) void close().finally(() => lab.dispose());
+    else lab.dispose();
     if (outer) Object.defineProperty(window, "zablab", outer);
     document.title = t("page.title");
   });
