@@ -78,6 +78,12 @@ test.each([
 
 const textOf = (captions: readonly Shown[]): string => captions.map(({ text }) => text).join("\n");
 
+test("the tip does not name a partition that is not drawn", async () => {
+  const { lab, act } = await freePlay(3);
+  await act("partition 1 from 2");
+  expect(suggestionFor(lab, true)).toBe("unblock");
+});
+
 test("the tip suggests a color only while there are colors to pick", async () => {
   const { lab } = await freePlay(3);
   expect(suggestionFor(lab, false)).toBe("crash");

@@ -1,7 +1,8 @@
 // The one thing that free play suggests: the first of these that is possible, and not yet tried.
 import type { LabView } from "../../engine/model/api";
-import { isUp } from "../../engine/model/hosts";
+import { isUp, serverHost } from "../../engine/model/hosts";
 import type { Picture } from "../../engine/model/picture/picture";
+import { sidesOf } from "../../stage/ensemble/sides";
 import { isWrite } from "./quick-write";
 
 export type Suggestion =
@@ -10,6 +11,7 @@ export type Suggestion =
   | "start"
   | "partition"
   | "heal"
+  | "unblock"
   | "dare"
   | "prepare"
   | "accept";
@@ -25,13 +27,19 @@ export function suggestionFor(lab: LabView, hasColors: boolean): Suggestion | nu
   const hasTried = (keyword: string): boolean =>
     tried.some((action) => action.keyword === keyword && action.target.is !== "caller");
   if (!stepPicture.servers.every(isUp)) return "start";
-  if (stepPicture.cuts.length > 0) return "heal";
+  if (stepPicture.cuts.length > 0) return hasSides(stepPicture) ? "heal" : "unblock";
   const canWrite = hasColors && stepPicture.clients.some(({ host }) => host === "c1");
   if (canWrite && !tried.some(isWrite)) return "write";
   const hasLeader = stepPicture.servers.some(({ up }) => up?.role === "Leading");
   if (hasLeader && !hasTried("crash")) return "crash";
   if (!hasTried("partition") && stepPicture.servers.length > 1) return "partition";
   return "dare";
+}
+
+/** Only then is a partition drawn. */
+function hasSides({ servers, cuts }: Picture): boolean {
+  const hosts = servers.map(({ sid }) => serverHost(sid));
+  return sidesOf(hosts, cuts).length > 1;
 }
 
 function paxosSuggestion({ servers }: Picture): Suggestion | null {
