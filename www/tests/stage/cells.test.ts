@@ -4,7 +4,15 @@ import { expect, test } from "vitest";
 import { SERVERS_MAX } from "../../src/engine/model/setups/presets";
 import type { Host, ServerFrame } from "../../src/engine/types";
 import { placeControls } from "../../src/stage/ensemble/control-placement";
-import { centered, centerOf, fitsIn, overlaps, union } from "../../src/stage/ensemble/geometry";
+import {
+  centered,
+  centerOf,
+  fitsIn,
+  lengthInside,
+  overlaps,
+  segmentsOf,
+  union,
+} from "../../src/stage/ensemble/geometry";
 import { cellOf, hasCards, type Layout, layOut } from "../../src/stage/ensemble/layout";
 import { areasOf } from "../../src/stage/ensemble/layout/cell";
 import { COLOR_BUTTONS, METRICS } from "../../src/stage/ensemble/layout/sizes";
@@ -252,6 +260,29 @@ test.for([
       ...possibleRouteDefects(layout),
       ...hiddenLinks(layout),
     ]).toEqual([]);
+  },
+);
+
+test.for([[[2, 1]], [[1, 2]], [[4, 1]], [[1, 4]], [[3, 2]], [[2, 3]]])(
+  "the islands %j are a ring, and no link passes behind the colors",
+  ([sides = []]) => {
+    const aboveLongCaption = { ...LOW_PHONE_STAGE, height: 310 };
+    for (const stage of [
+      aboveLongCaption,
+      LOW_PHONE_STAGE,
+      TALL_PHONE_STAGE,
+      LAB_STAGES["1366x768"],
+    ]) {
+      const input = { seats: seatsFor(sides, 1), otherSeats: [], column: null, isCalm: true };
+      const layout = defined(layOut({ ...stage, ...input, arrangement: "ring", countLines: 0 }));
+      const buttons = defined(layout.clients.get("c1")?.buttons);
+      const hidden = [...layout.servers.keys()].filter((host) =>
+        segmentsOf(defined(trackBetween(layout, "c1", host)).points).some(
+          ([from, to]) => lengthInside(from, to, buttons) > 0,
+        ),
+      );
+      expect.soft([layout.shape, ...hidden, ...cellDefects(layout)]).toEqual(["ring"]);
+    }
   },
 );
 

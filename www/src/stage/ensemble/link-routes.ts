@@ -6,6 +6,7 @@ import { cachePer } from "../../ui/cache";
 import { angleOnCurve, type Curve, pointOnCurve, sampled } from "./curves";
 import {
   between,
+  centered,
   centerOf,
   distance,
   distanceToLine,
@@ -36,9 +37,12 @@ const BENDS = [0, 30, 60, 90, 120, 155, 190, 230, 270].flatMap((bend) =>
 );
 /** The distance of the middle of a link from a text or a timer ring. */
 const CLEARANCE = 5;
+const CRACK_WIDTH = 24;
 /** The costs of entering a piece or a partition and of leaving the stage, as lengths of link behind text. */
 const PIECE_COST = 4;
-const GAP_COST = 20;
+const CRACK_COST = 20;
+/** A link that is hidden behind buttons seems to end at them. */
+const BUTTONS_COST = 60;
 const OUTSIDE_COST = 1000;
 /** The radius of a server's piece as a share of its size, and the most that a pawn hides. */
 const SERVER_RIM = 0.42;
@@ -182,11 +186,13 @@ function flattestCurve(layout: Layout, start: Cell, end: Cell): Track {
   const pieces = cells.filter((cell) => cell !== start && cell !== end);
   const captions = [...layout.islands, ...layout.sites].map(({ caption }) => caption);
   // A partition between servers does not stop a client above it, whose link goes around.
-  const gaps =
-    layout.shape === "ring" ? gapsOf(layout).filter(({ y }) => Math.min(from.y, to.y) < y) : [];
+  const cracks = (layout.shape === "ring" ? gapsOf(layout) : [])
+    .filter(({ y }) => Math.min(from.y, to.y) < y)
+    .map((gap) => centered(centerOf(gap), { width: CRACK_WIDTH, height: gap.height }));
   const texts = [...cells.flatMap(slotsOf), ...captions, ...layout.reserved].map((box) =>
     grown(box, CLEARANCE),
   );
+  const buttons = cells.flatMap((cell) => cell.buttons ?? []);
   const costOf = ({ points }: Track): number => {
     const isOutside = points.some((point) => !fitsIn({ ...point, width: 0, height: 0 }, layout));
     let cost = isOutside ? OUTSIDE_COST : 0;
@@ -196,7 +202,8 @@ function flattestCurve(layout: Layout, start: Cell, end: Cell): Track {
     }
     for (const [a, b] of segmentsOf(points)) {
       for (const box of texts) cost += lengthInside(a, b, box);
-      for (const gap of gaps) cost += GAP_COST * lengthInside(a, b, gap);
+      for (const crack of cracks) cost += CRACK_COST * lengthInside(a, b, crack);
+      for (const box of buttons) cost += BUTTONS_COST * lengthInside(a, b, box);
     }
     return cost;
   };

@@ -6,7 +6,7 @@ import { Cache } from "../../../ui/cache";
 import { centerOf, isClear, moved, union } from "../geometry";
 import { areasOf, type Cell, movedCell } from "./cell";
 import { isPartitioned } from "./frames";
-import { narrowIslands, suitsIslands, wideIslands } from "./islands";
+import { lowIslands, narrowIslands, suitsIslands, wideIslands } from "./islands";
 import { lineUp, lowLineUp } from "./line-up";
 import { type CardForm, paxosColumn, paxosRow } from "./paxos";
 import { suitsPentagon, widePentagon } from "./pentagon";
@@ -74,6 +74,7 @@ const narrowSides = tries("ring", narrowRing, (_, { seats, otherSeats }) =>
 );
 const apart = tries("ring", wideIslands, suitsIslands);
 const closeApart = tries("ring", narrowIslands, suitsIslands);
+const lowApart = tries("ring", lowIslands, suitsIslands);
 const pentagon = tries("ring", widePentagon, suitsPentagon);
 const portrait = tries("ring", portraitRing, suitsPortraitRing);
 const line = tries("line-up", lineUp);
@@ -95,6 +96,7 @@ const RINGS = [
   closeApart(row, 2, [1], NO_KEY),
   closeApart(small, 2, [1], NO_KEY),
   closeApart(small, 1, [1], NO_KEY),
+  lowApart(small, 1, [1], NO_KEY),
   pentagon(huge, 3, [1.3, 1.15]),
   wide(huge, 3, [1.3, 1.15]),
   wide(huge, 2, [1.15]),

@@ -30,28 +30,32 @@ type IslandStyle = {
 const GAP = 4;
 /** The width of a client's text, if it has no buttons. */
 const CLIENT_TEXT_WIDTH = 144;
+/** Over a gap within this share of the width, a client has its buttons at its right. */
+const LEFT_SHARE = 0.45;
 
 export const suitsIslands = (seats: readonly Seat[], { isCalm, column }: LayoutInput): boolean =>
   isCalm === true && !column && isPartitioned(seats) && seats.every(({ site }) => site === null);
 
-/** A client has its buttons at one side, and its text under them. */
+/** A client has its buttons at one side, and its text under them. It stands level with the text. */
 function clientCell(seat: Seat, { metrics, buttons }: Plan, textWidth: number, side: number): Cell {
   const anchor = { x: 0, y: 0 };
   const size = buttons.get(seat.host);
   const radius = metrics.zone / 2;
   const beside = (slot: Size, y: number): Box => ({
     x: side < 0 ? -radius - slot.width : radius,
-    y: y - radius,
+    y,
     ...slot,
   });
   const width = Math.max(size?.width ?? CLIENT_TEXT_WIDTH, textWidth);
+  const text = { width, height: metrics.line * (size ? 1 : 2) };
+  const textTop = radius - text.height;
   return {
     anchor,
     zone: zoneAt(anchor, metrics),
     status: null,
     column: null,
-    buttons: size ? beside(size, 0) : null,
-    notes: beside({ width, height: metrics.line * (size ? 1 : 2) }, size?.height ?? 0),
+    buttons: size ? beside(size, textTop - size.height) : null,
+    notes: beside(text, textTop),
     align: side < 0 ? 1 : 0,
     flow: "down",
     loopAngle: 0,
@@ -63,7 +67,7 @@ function stripOver(ground: Box, gap: number, plan: Plan, textWidth: number): Sea
   const { seats, metrics, corners } = plan;
   const clients = seats.filter(({ isClient }) => isClient);
   const isNarrow = textWidth === 0;
-  const turnsLeft = isNarrow || clients.length > 1 || gap > ground.width / 2;
+  const turnsLeft = clients.length > 1 || gap > LEFT_SHARE * ground.width;
   const cells = clients.map((seat, index) => {
     const cell = clientCell(seat, plan, textWidth, index === 0 && turnsLeft ? -1 : 1);
     return [{ seat: { ...seat, side: null }, cell }];
@@ -167,11 +171,15 @@ export const wideIslands = islands({
   corridor: [1.9, 3.2],
 });
 
-export const narrowIslands = islands({
+const NARROW_STYLE: IslandStyle = {
   isBeside: false,
   frames: { ...WIDE_FRAMES, padding: 3, countLine: 22 },
   gap: [20, 130],
   textWidth: [86, 130],
   pitch: [2, 3.6],
   corridor: [2.3, 3.8],
-});
+};
+
+export const narrowIslands = islands(NARROW_STYLE);
+/** On a low phone, short links are better than rows. */
+export const lowIslands = islands({ ...NARROW_STYLE, corridor: [1.3, 2.3] });
