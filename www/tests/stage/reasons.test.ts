@@ -14,7 +14,7 @@ import { overlaps } from "../../src/stage/ensemble/geometry";
 import { lightAround } from "../../src/stage/ensemble/see-as-host";
 import { defined } from "../support/defined";
 import { labAfter, pictureOf } from "../support/scripted";
-import { STAGES, textsOf } from "../support/stage-defects";
+import { LOW_PHONE_STAGE, STAGES, textsOf } from "../support/stage-defects";
 
 const STAGE = STAGES["1280x720"];
 const STARTED = ["start all", "run for 1s", "c1: connect 3", "run for 1s"];
@@ -50,6 +50,15 @@ test("a leader that is cut off shows its ACKs, and its followers what they will 
     "S3 has 1 of 3 ACKs for 1:2: 2 are needed",
   ]);
   for (const host of ["s1", "s2"]) expect(note(picture, `${host} ring`)).toBe("drops leader");
+});
+
+test.each([338, 410])("on a phone of %i px, a time never lacks its effect", async (height) => {
+  const picture = await after("partition 3 from 1,2", "advance 5s");
+  const options = { ...LOW_PHONE_STAGE, height, path: null, hidden: ["further-notes"] } as const;
+  const timers = defined(buildScene(picture, options))
+    .hosts.flatMap(({ marks }) => marks)
+    .filter((mark) => isGroup(mark) && mark.topic?.name === "ring");
+  expect(timers.map((mark) => textOf([mark]))).not.toContain("");
 });
 
 test("of two timers that are running out, only the earlier one shows its time", async () => {

@@ -5,7 +5,7 @@
   import type { Picture } from "../../engine/model/picture/picture";
   import Marks from "../pieces/Marks.svelte";
   import type { Box, Mark, Point } from "../pieces/marks";
-  import { ringMarks, TIME_SLOT, timeLeftText } from "../pieces/timer-ring";
+  import { ringMarks, TIME_SLOT, TIME_TEXT, timeLeftText } from "../pieces/timer-ring";
   import { label } from "../pieces/text";
   import { buffered } from "../../ui/buffered.svelte";
   import { Cache, deduplicator } from "../../ui/cache";
@@ -29,7 +29,6 @@
 
   /** The room around a ring for its number. */
   const MARGIN = 4;
-  const TIME = { size: 12.5, weight: 800, fill: "text" };
   const SECOND_US = 1e6;
 
   type Ring = { key: string; host: Host; zone: Box; layer: number; marks: Mark[] };
@@ -61,9 +60,9 @@
         const layers = [ringMarks(deadline, at_us, radius)];
         const note = noteAt(host, "ring");
         if (note) {
-          const x = note.x - anchor.x + 6;
+          const x = note.x - anchor.x + TIME_SLOT.padding;
           const y = note.y - anchor.y + TIME_SLOT.height / 2;
-          layers.push([label(timeLeftText(deadline, at_us), x, y, TIME)]);
+          layers.push([label(timeLeftText(deadline, at_us), x, y, TIME_TEXT)]);
         }
         return layers.map((marks, layer) => {
           const key = `${host} ${layer}`;

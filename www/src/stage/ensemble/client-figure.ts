@@ -133,8 +133,10 @@ function callNote(client: ClientFrame, figureStyle: FigureStyle): Note | null {
 
   const request = textLine(callText(call, width, code), code, width);
   const brief = call.result === "OK" ? [inRow([textLine(methodOf(call), code), result], 2)] : [];
-  const forms = [inColumn([request, result], align), inRow([request, result], 4), ...brief, result];
-  return { topic: "call", forms };
+  const forms = [inColumn([request, result], align), inRow([request, result], 4), ...brief];
+  // Without its call, this error would be taken for the state of the new connection.
+  const hasReconnected = client.state === "Connected" && call.result === "CONNECTIONLOSS";
+  return { topic: "call", forms: hasReconnected ? forms : [...forms, result] };
 }
 
 function watchNote({ watches, expired_unaware }: ClientFrame, width: number): Note | null {

@@ -9,7 +9,7 @@ import { syncChip } from "../pieces/chip";
 import { at, type Piece, sized } from "../pieces/marks";
 import { box } from "../pieces/outlines";
 import { label, textWidth } from "../pieces/text";
-import { deadlineEffect, deadlineInk, TIME_SLOT } from "../pieces/timer-ring";
+import { deadlineEffect, deadlineInk, TIME_SLOT, timeWidth } from "../pieces/timer-ring";
 import { cachePer } from "../../ui/cache";
 import { fitPath } from "./client-figure";
 import { inRow, textLine } from "./figure-rows";
@@ -27,10 +27,12 @@ export function timerNotes(host: Host, picture: Picture, hasEffect: boolean): No
   // A later timer may never fire, and its time alone would say nothing. Its ring is enough.
   if (hasEffect && !(deadline.pinned ?? imminentDeadlines(picture).includes(deadline))) return [];
 
+  const { padding } = TIME_SLOT;
+  const timeEnd = timeWidth(deadline) + 2 * padding;
   /** The effect follows the time, or stands below it. */
   const form = (text: string, isBelow = false): Piece => {
-    const [x, y] = isBelow ? [6, TIME_SLOT.height - 4] : [TIME_SLOT.width, 0];
-    const width = Math.max(TIME_SLOT.width, text ? x + textWidth(text, TEXT) + 6 : 0);
+    const [x, y] = isBelow ? [padding, TIME_SLOT.height - 4] : [timeEnd, 0];
+    const width = Math.max(timeEnd, text ? x + textWidth(text, TEXT) + padding : 0);
     const height = y + TIME_SLOT.height;
     const d = box(0.7, 0.7, width - 1.4, height - 1.4, 6);
     return sized(width, height, [
@@ -39,7 +41,9 @@ export function timerNotes(host: Host, picture: Picture, hasEffect: boolean): No
     ]);
   };
   const effect = deadlineEffect(deadline);
-  const forms = [...(hasEffect ? [form(effect), form(effect, true)] : []), form("")];
+  const forms = hasEffect ? [form(effect), form(effect, true)] : [];
+  // A time alone can be understood only beside a lesson's text.
+  if (!hasEffect || deadline.pinned) forms.push(form(""));
   // Every election ends with this wait, and the votes matter more.
   return [{ topic: "ring", forms, isOptional: deadline.kind === "decide" }];
 }

@@ -3,6 +3,7 @@ import { t } from "../../i18n/t.svelte";
 import { type Deadline, isRunningOut, shareLeft } from "../../engine/model/picture/timer-deadlines";
 import { fix, type Mark } from "./marks";
 import { arc, disc } from "./outlines";
+import { textWidth } from "./text";
 
 /** A ring has this many positions, so that it is not drawn again in every frame. */
 const POSITIONS = 90;
@@ -26,8 +27,15 @@ export function secondsLeftText(left_us: number): string {
 export const deadlineEffect = ({ kind, frozen }: Deadline): string =>
   t(`stage.deadline.${!frozen ? kind : kind === "session" ? "frozenSession" : "frozen"}`);
 
-/** The room for the time in a note that states a timer's effect. */
-export const TIME_SLOT = { width: 57, height: 20 };
+/** The time in a note that states a timer's effect. */
+export const TIME_TEXT = { size: 12.5, weight: 800, fill: "text" };
+export const TIME_SLOT = { padding: 6, height: 20 };
+
+/** The width of the longest time that a timer shows. */
+export function timeWidth(deadline: Deadline): number {
+  const first = timeLeftText(deadline, deadline.due_us - deadline.span_us);
+  return Math.max(...[first, "0.0 s"].map((text) => textWidth(text, TIME_TEXT)));
+}
 
 export const deadlineInk = ({ kind, frozen }: Deadline): string =>
   frozen ? "ice-edge" : kind === "session" ? "m-client" : "m-heartbeat";
