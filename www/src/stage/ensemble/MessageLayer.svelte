@@ -162,6 +162,7 @@
   {#each ordered as journey (journey.message.id)}
     {const { message, piece, form, rank, start } = $derived(journey)}
     {const { x, y, width, height } = $derived(piece.box)}
+    {const origin = $derived(`${-x * scale}px ${-y * scale}px`)}
     <div
       class="message"
       data-message={message.id}
@@ -173,9 +174,10 @@
       style:width="{width * scale}px"
       style:height="{height * scale}px"
       style:transform={transformAt(journey, start.progress)}
-      style:transform-origin="{-x * scale}px {-y * scale}px"
+      style:transform-origin={origin}
     >
-      <svg viewBox="{x} {y} {width} {height}" aria-hidden="true">
+      <!-- With an inherited origin, its style would be computed again in every frame. -->
+      <svg viewBox="{x} {y} {width} {height}" aria-hidden="true" style:transform-origin={origin}>
         {#if message.id === selected}
           <path data-export="skip" d={outline(grown(piece.box, 4), 10)} />
         {/if}
@@ -214,7 +216,6 @@
 
   svg {
     display: block;
-    transform-origin: inherit;
     width: 100%;
     height: 100%;
     overflow: visible;
