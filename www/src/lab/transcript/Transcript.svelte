@@ -129,7 +129,7 @@
   {#if hasEarlier}
     <button class="button quiet" onclick={() => (pages += 1)}>{t("transcript.earlier")}</button>
   {/if}
-  <ol class="plain-list">
+  <ol class={["plain-list", { long: rows.length > 2 }]}>
     {#each rows as row (row.key)}
       {const { line, kind } = $derived(row)}
       {const isCurrent = $derived(row.key === current)}
@@ -184,7 +184,7 @@
   }
 
   /* The room to scroll a partly hidden row out of view. */
-  ol:has(> li:nth-child(3)) {
+  .long {
     padding-bottom: 4em;
   }
 
@@ -226,7 +226,8 @@
     margin-left: 1em;
   }
 
-  li:has(> button:hover) {
+  button.row:hover {
+    border-radius: 0.5em;
     background: var(--raised);
   }
 
