@@ -92,11 +92,6 @@ export const EXCEPTIONS: Exception[] = [
     reason: "The buttons of neighboring lectures do not line up.",
   },
   {
-    features: ["has"],
-    files: ["lab/transcript/Transcript.svelte"],
-    reason: "A line has no hover color, and the first visible one may be cut off.",
-  },
-  {
     features: ["canvas-2d"],
     files: ["teach/slides/shrink-image.ts"],
     reason: "Firefox scales a picture with its default smoothing.",
