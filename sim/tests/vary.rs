@@ -47,6 +47,16 @@ fn a_moment_at_which_the_fault_has_no_effect_has_no_outcome() {
 }
 
 #[test]
+fn answers_that_alternate_without_a_harm_have_no_threshold() {
+    let start = "zablab script 2; given paxos acceptors 5; given paxos proposers 2; crash 5";
+    let faults = "pause 4 for 30s; partition 3->P1; partition P2->2";
+    let proposals = "P1: propose \"x\"; P2: propose \"y\"; advance 20s";
+    let result = vary_json(&[start, faults, proposals], "--setting duration --fault 2");
+    assert!(result["values"].to_string().contains("“y” is chosen"), "{result:#}");
+    assert!(!result["conclusion"].to_string().contains("From"), "{result:#}");
+}
+
+#[test]
 fn a_leader_crash_during_a_write_has_three_bands_wherever_the_script_has_it() {
     for rest in ["crash 3", "advance 25ms; crash 3; advance 5s", "advance 9s; crash 3; step 2"] {
         let bands = &vary_json(&[WRITE, rest], "--fault 1")["bands"];

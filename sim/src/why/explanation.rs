@@ -112,6 +112,9 @@ impl Evidence<'_> {
         for cause in &causes {
             explanation.suspects.push(self.describe(cause, explanation.is_paxos));
         }
+        let times_us: Vec<u64> = explanation.suspects.iter().filter_map(|it| it.at_us).collect();
+        explanation.history.add_causes(&times_us);
+
         let together = union(&findings.alternatives.concat(), &[]);
         if together.len() > 1 {
             explanation.joint = self.compare(&together, together.len());

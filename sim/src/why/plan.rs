@@ -56,6 +56,12 @@ impl Candidate {
     pub(super) fn fault(&self) -> Option<Fault> {
         self.steps.first()?.fault()
     }
+
+    /// Returns true for a fault that does more than change a speed.
+    pub(super) fn is_failure(&self) -> bool {
+        self.class == Class::Fault
+            && !matches!(self.fault(), Some(Fault::Delay { .. } | Fault::SlowDisk { .. }))
+    }
 }
 
 #[derive(Clone, Debug)]

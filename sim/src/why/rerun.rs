@@ -293,7 +293,7 @@ impl Rerun {
     fn compare_roles(&mut self, plan: &Plan, operation: &Operation) {
         let candidate = &plan.candidates[operation.candidate];
         let is_omitted = matches!(&operation.what, What::Replaced(steps) if steps.is_empty());
-        if candidate.class != Class::Fault || is_omitted {
+        if !candidate.is_failure() || is_omitted {
             return;
         }
 

@@ -169,3 +169,10 @@ fn an_expiry_after_a_pause_does_not_cite_the_reports_that_waited() {
     let output = why_command(&script_of(&[START, client]), &[]).1;
     assert!(output.contains("no heartbeat before") && !output.contains("own rule"), "{output}");
 }
+
+#[test]
+fn a_cause_before_the_harm_is_in_its_history() {
+    let text = script_of(&[START, "crash 1; advance 9s; crash 2 for 9s; advance 20s"]);
+    let history = explain_kind(&text, "no-quorum")["history"].to_string();
+    assert!(history.contains("S1 crashes"), "{history}");
+}

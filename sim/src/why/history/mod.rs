@@ -14,7 +14,7 @@ use zablab_core::types::{MonoTime, SessionId};
 
 use super::plan::Plan;
 use super::simulation::Simulation;
-use crate::frames::beats::LineLog;
+use crate::frames::beats::{LineKind, LineLog};
 use crate::frames::sentence::{Sentence, Statement};
 use crate::frames::{EndingFrame, Frame, FrameBuilder, SituationFrame, merge_compound_actions};
 use crate::script::{ActionTarget, Failure};
@@ -42,6 +42,10 @@ pub struct History {
     rows: Vec<Row>,
     /// The number of events that are left out in the middle.
     omitted: usize,
+    /// The actions before the harm's period.
+    #[serde(skip)]
+    #[cfg_attr(feature = "ts", ts(skip))]
+    earlier: Vec<Row>,
 }
 
 /// An event, or some facts that held during one period.
@@ -66,6 +70,12 @@ impl History {
     /// Returns the number of events that are left out.
     pub fn omitted(&self) -> usize {
         self.omitted
+    }
+
+    /// Adds the earlier actions that were taken at the times of the causes.
+    pub(super) fn add_causes(&mut self, times_us: &[u64]) {
+        self.rows.extend(self.earlier.extract_if(.., |it| times_us.contains(&it.from_us.0)));
+        self.rows.sort_by_key(|it| (it.shown_time(), it.position));
     }
 }
 
@@ -236,15 +246,18 @@ impl Historian {
         let starts = events.iter().map(|it| MonoTime(it.from_us.0.saturating_sub(IN_FLIGHT_US)));
         let from = starts.fold(scope.from, MonoTime::min);
 
+        let mut earlier = Vec::new();
         for (at, line) in lines.finish() {
-            // The outcome of a failed write can be decided long after its error.
-            if at < from || at > scope.to && !scope.is_verdict(&line) {
-                continue;
-            }
+            let rows = match line.kind {
+                LineKind::Action if at < from => &mut earlier,
+                // The outcome of a failed write can be decided long after its error.
+                _ if at < from || at > scope.to && !scope.is_verdict(&line) => continue,
+                _ => &mut events,
+            };
             let position = line.at;
             let statements = scope.select(line);
             if !statements.is_empty() {
-                events.push(Row { from_us: at, to_us: None, position, statements });
+                rows.push(Row { from_us: at, to_us: None, position, statements });
             }
         }
         events.sort_by_key(|it| it.position);
@@ -260,7 +273,7 @@ impl Historian {
             .map(|Fact { row, .. }| Row { to_us: row.to_us.or(Some(world.now())), ..row });
         rows.extend(longest_facts(past.into_iter().chain(lasting), from, scope.to));
         rows.sort_by_key(|it| (it.shown_time(), it.position));
-        History { rows, omitted }
+        History { rows, omitted, earlier }
     }
 }
 

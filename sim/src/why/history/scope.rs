@@ -154,6 +154,8 @@ impl Scope {
             });
             facts.extend(reasons.map(|(_, reason)| reason.item.clone()));
         }
+        // A loop outlasts its last attempt, so it has no exact period. Its events are shown.
+        facts.retain(|it| !is_loop(it));
         for session in &self.sessions {
             let host = Host::Client(session.client);
             let known = world.client(session.client).map_or(&[][..], |it| &it.servers);
@@ -189,6 +191,16 @@ fn is_start_of_service(statement: &Statement) -> bool {
             | Sentence::EstablishedPlain { .. }
             | Sentence::EstablishedUncounted { .. }
             | Sentence::LeaderDeposed { .. }
+    )
+}
+
+fn is_loop(statement: &Statement) -> bool {
+    matches!(
+        statement.sentence,
+        Sentence::KeepsFailingToJoin { .. }
+            | Sentence::KeepsFailingToLead
+            | Sentence::KeepsRejecting { .. }
+            | Sentence::KeepsDroppingOut
     )
 }
 

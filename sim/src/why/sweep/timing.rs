@@ -156,8 +156,8 @@ impl Timings {
         }
     }
 
-    /// Follows the values for as long as all their start times have one answer, which has the least
-    /// harm of any run. Returns the last of them, unless there is none, or no other value.
+    /// Follows the values for as long as all their start times have the least harm of any run.
+    /// Returns the last of them, unless their answers differ, or there is no other value.
     fn end_of_safe_values(&self, indices: impl Iterator<Item = usize>) -> Option<usize> {
         let answers = self.tallies.iter().flat_map(|it| &it.answers).map(|it| &it.0);
         let harms = answers.filter(|it| it.tone != Tone::Unknown).map(|it| it.harm);
@@ -167,8 +167,11 @@ impl Timings {
         for index in indices {
             let tally = &self.tallies[index];
             let is_alike = last.is_none_or(|it| self.tallies[it].own() == tally.own());
-            if tally.is_mixed() || tally.own().harm > tolerated || !is_alike {
+            if tally.answers.iter().any(|it| it.0.harm > tolerated) {
                 return last;
+            }
+            if tally.is_mixed() || !is_alike {
+                return None;
             }
             last = Some(index);
         }

@@ -24,7 +24,6 @@ use crate::why::measurement::Measurement;
 use crate::why::plan::{Moment, Operation, Plan, What};
 use crate::why::rerun::Rerun;
 use crate::why::simulation::Simulation;
-use crate::why::wording::Class;
 
 /// An idle client sends this many heartbeats per session timeout.
 const HEARTBEATS_PER_TIMEOUT: u64 = 3;
@@ -87,11 +86,8 @@ fn slowest_write(world: &World, start: MonoTime) -> Measurement {
     slowest
 }
 
-/// Returns true for a fault that does more than change a speed.
 fn is_failure(plan: &Plan, operation: &Operation) -> bool {
-    let first = operation.steps.first().and_then(Step::fault);
-    plan.candidates[operation.candidate].class == Class::Fault
-        && !matches!(first, Some(Fault::Delay { .. } | Fault::SlowDisk { .. }))
+    plan.candidates[operation.candidate].is_failure()
 }
 
 #[derive(Debug)]

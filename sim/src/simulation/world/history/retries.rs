@@ -72,6 +72,7 @@ pub(crate) struct Retries {
     usual: FailedAttempt,
     last: FailedAttempt,
     count: u32,
+    /// When the failures with the usual leader began.
     pub(crate) first_at: MonoTime,
     last_at: MonoTime,
     longest_interval_us: u64,
@@ -92,6 +93,9 @@ impl Retries {
     pub(super) fn add(&mut self, attempt: FailedAttempt, now: MonoTime) {
         // The failure that ends a server's service is not a retry.
         let begins_retries = self.count == 1 && self.usual.was_serving && !attempt.was_serving;
+        if attempt == self.last && attempt.leader != self.usual.leader {
+            self.first_at = self.last_at;
+        }
         if attempt == self.last || begins_retries {
             self.usual = attempt;
         }
