@@ -87,6 +87,7 @@ fn the_state_at_rest_names_each_server_that_is_left_out_and_a_join_has_no_detour
         &output,
         &["S1 has 1 of the 3 votes", "S5 has 1 of the 3 votes", "no longer", "S1 joins S4"],
     );
+    assert_in_order(&output, &["At the end", "S5 can join S4 only after hearing from S4"]);
     assert!(!output.contains("gives up its quorum"), "{output}");
 }
 

@@ -56,6 +56,11 @@ const REGRESSIONS: &[(&str, &str)] = &[
          force-election\nrun for 6s",
     ),
     ("phase.retry", "given established\nisolate 3\nadvance 30s\nheal\nadvance 30s"),
+    (
+        "phase.retry.ignored",
+        "given servers 5\ngiven established\nc1: connect 5 timeout 40s\npause 1,2\nadvance 12s\n\
+         crash 3\nadvance 30s\nresume 1\nadvance 30s",
+    ),
     ("cause.backoff", "given established\npause 1,2\nadvance 50s\nresume 1\nadvance 5s"),
     (
         "phase.unanswered.paused",

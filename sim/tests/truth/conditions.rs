@@ -50,7 +50,7 @@ macro_rules! summaries {
             AcceptanceIsPromise, IsBlocked, IsHeld, AwaitedAnswer, AwaitedPaused, AwaitedCutOff,
             AwaitedLeader, ElectionRetried, PassesPartition, TakesNoPart,
             SessionKept, SessionMoved, VotesForDown, VotesForCutOff, CountsOldAcks,
-            ProposesDeposed, WriteRejected,
+            ProposesDeposed, WriteRejected, WorseVoteIgnored,
             WriteKept, WriteLost,
             GotConnectionLoss, HasNoAnswer, WriteOnDisks, WriteOnNoDisk, WriteNotProposed,
             ResumedInTime,

@@ -129,6 +129,13 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             let next = timer(after, sid, TimerKind::Canvass)?;
             is_looking && fired < next && next.0 - after.now().0 <= micros(seconds) * 11 / 10
         }
+        S::WorseVoteIgnored => {
+            let looking = after.nodes().filter(|(sid, _)| has_role(*sid, Role::Looking));
+            let votes: Vec<_> = looking.filter_map(|(sid, _)| after.view(sid)?.vote).collect();
+            votes.iter().any(|one| {
+                votes.iter().any(|it| it.election_epoch == one.election_epoch && it != one)
+            })
+        }
         S::PassesPartition { server } => {
             let is_cut = |other| net.is_link_blocked(Server(server), Server(other));
             server_of(after, host)? == server && after.nodes().any(|(other, _)| is_cut(other))

@@ -2669,6 +2669,7 @@ export const SENTENCES = {
   "phase.unanswered.cut.off": ["Phase", {server: "hosts"}],
   "phase.unanswered.leader": ["Phase", {server: "hosts", leader: "hosts"}],
   "phase.retry": ["Phase", {seconds: "text"}],
+  "phase.retry.ignored": ["Phase", {}],
   "phase.passes.partition": ["Phase", {server: "hosts"}],
   "phase.cut.off": ["Phase", {leader: "hosts"}],
   "phase.candidate.down": ["Phase", {leader: "hosts"}],

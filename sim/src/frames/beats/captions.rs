@@ -369,7 +369,7 @@ fn explain(
                     Sentence::ElectionAfterClose { leader }
                 }
                 RoleExitReason::LeaderSilent => {
-                    let seconds = whole_seconds(past.heard_at, scene.world.now());
+                    let seconds = seconds_between(past.heard_at, scene.world.now());
                     Sentence::ElectionAfterTimeout { leader, seconds }
                 }
                 _ => return None,
@@ -399,7 +399,7 @@ fn explain_move(
     let net = scene.world.net();
     if let Some(Attempt { server, from, to, silence }) = scene.world.history().of(client).unanswered
     {
-        let wait = Sentence::AwaitedAnswer { server, seconds: whole_seconds(from, to) };
+        let wait = Sentence::AwaitedAnswer { server, seconds: seconds_between(from, to) };
         let cause = silence.map(|silence| match silence {
             Silence::Paused => Sentence::AwaitedPaused { server },
             Silence::CutOff => Sentence::AwaitedCutOff { server },
@@ -417,10 +417,9 @@ fn explain_move(
     caption
 }
 
-/// Rounds down, so that servers that have waited together share a sentence.
-fn whole_seconds(from: MonoTime, to: MonoTime) -> Decimal {
-    let tenths = to.0.saturating_sub(from.0) / 100_000;
-    if tenths >= 20 { Decimal(tenths - tenths % 10, 1) } else { Decimal(tenths, 1) }
+/// Rounds to a tenth, so that servers that have waited together share a sentence.
+fn seconds_between(from: MonoTime, to: MonoTime) -> Decimal {
+    Decimal((to.0.saturating_sub(from.0) + 50_000) / 100_000, 1)
 }
 
 /// Names all servers that start or crash together, and the write that a leader's crash interrupts.

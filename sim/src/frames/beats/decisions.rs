@@ -41,9 +41,9 @@ pub(in crate::frames) fn decide(it: &NarratedStep<'_>) -> Option<(Decision, Vec<
     found.extend(elections::new_quorum(scene).map(|(candidate, statement)| {
         (BeatKind::VoteQuorum, About::Candidate(candidate), statement)
     }));
-    found.extend(
-        elections::late_retry(scene, step).map(|it| (BeatKind::Other, About::Anything, it)),
-    );
+    let retry = elections::late_retry(scene, step);
+    let ignored = retry.as_ref().and_then(|it| elections::ignored_retry(scene, it));
+    found.extend(retry.into_iter().chain(ignored).map(|it| (BeatKind::Other, About::Anything, it)));
     let discards = it.discards.iter().filter_map(captions::of_discard);
     found.extend(discards.map(|it| (BeatKind::History, About::Anything, it)));
 

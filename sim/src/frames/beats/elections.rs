@@ -128,6 +128,19 @@ pub(super) fn late_retry(scene: &StepContext<'_>, step: &Step) -> Option<Stateme
     Some(Sentence::ElectionRetried { seconds: Decimal(NOTIFICATION_INTERVAL_MAX_MS, 3) }.at(host))
 }
 
+/// Says why a retry achieves nothing, although a server with a better vote receives it.
+pub(super) fn ignored_retry(scene: &StepContext<'_>, retry: &Statement) -> Option<Statement> {
+    let Some(Host::Server(sid)) = retry.host else { return None };
+    let own = scene.vote(sid)?;
+    let is_better = |it: Vote| {
+        it.election_epoch == own.election_epoch && vote_sort_key(&it) > vote_sort_key(&own)
+    };
+    let ignores = |other| {
+        scene.role(other) == Some(Role::Looking) && scene.vote(other).is_some_and(is_better)
+    };
+    reaches_voter(scene, sid, &ignores).then(|| Sentence::WorseVoteIgnored.in_general())
+}
+
 /// Returns what a learner would not expect of a sentence about a vote.
 pub(super) fn surprises(scene: &StepContext<'_>, statement: &Statement) -> Vec<Statement> {
     let explanation = match statement.sentence {

@@ -33,6 +33,7 @@ impl Repetitions {
                 Sentence::ZxidStartsEpoch { .. }
                     | Sentence::EpochBeatsZxid { .. }
                     | Sentence::ElectionRetried { .. }
+                    | Sentence::WorseVoteIgnored
             ) && self.has_seen(it)
         };
         caption.iter().filter(|it| !is_known(it)).cloned().collect()

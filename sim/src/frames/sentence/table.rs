@@ -419,6 +419,7 @@ sentences! {
         AwaitedCutOff { server: ServerId } = "phase.unanswered.cut.off", Major, Skipped;
         AwaitedLeader { server: ServerId, leader: ServerId } = "phase.unanswered.leader", Major, Skipped;
         ElectionRetried { seconds: Decimal } = "phase.retry", Major, Skipped;
+        WorseVoteIgnored = "phase.retry.ignored", Major, Skipped;
         PassesPartition { server: ServerId } = "phase.passes.partition", Major, Skipped;
         TakesNoPart { leader: ServerId } = "phase.cut.off", Major, Skipped;
         VotesForDown { leader: ServerId } = "phase.candidate.down", Major, Skipped;

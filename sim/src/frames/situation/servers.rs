@@ -201,6 +201,13 @@ fn explain_looking(sid: ServerId, up: &ServerState, obstacles: &mut Obstacles<'_
         }
     }
 
+    // Reaching a follower is not enough, and the votes that it once sent say nothing.
+    if let Some(leader) = established
+        && reachable.iter().any(|it| *it != sid && scene.is_serving(*it))
+    {
+        return Sentence::AwaitsLeaderVote { leader };
+    }
+
     // A count of votes says little where groups or weights decide.
     if !reaches_quorum && !is_joint && !has_equal_votes(scene.world) {
         let mut rule = explain_quorum_rule(scene, Some(sid), &reachable).into_iter();
