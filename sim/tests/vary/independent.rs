@@ -1,8 +1,11 @@
 //! Checks bands against runs that share no code with a sweep: the fault is written into the script
 //! at a band's border, the script is played from its start, and its hosts are examined.
 
+use zablab_core::client::SessionState;
 use zablab_core::prng::Prng;
+use zablab_core::process::Process;
 use zablab_core::trace::Role;
+use zablab_core::types::SessionId;
 use zablab_core::wire::client::ErrorCode;
 use zablab_sim::frames::Severity;
 use zablab_sim::frames::sentence::SentenceArg;
@@ -95,9 +98,18 @@ fn is_true(fact: &Phrase, world: &World) -> bool {
     };
     let client = world.clients().find(|(id, _)| host == Some(Host::Client(*id))).map(|it| it.1);
     let reply = client.and_then(|client| client.history().last()?.returned.as_ref());
-    let mut clients = world.clients().map(|(_, client)| client);
-    let has_expiry = clients.any(|it| format!("{:?}", it.state()) == "Some(Expired)");
     let leader = world.nodes().find(|(sid, _)| world.role(*sid) == Some(Role::Leading));
+    // Servers that have lost their data refuse a client before they can tell it of its expiry.
+    let is_forgotten = |id: SessionId| {
+        let database = leader.and_then(|(_, node)| Some(node.process()?.database()));
+        id.0 != 0 && database.is_some_and(|it| !it.sessions.contains_key(&id))
+    };
+    let has_expiry = world.clients().any(|(_, client)| match client.state() {
+        Some(SessionState::Connecting) => {
+            client.session().is_some_and(|it| is_forgotten(it.view().session))
+        }
+        state => state == Some(SessionState::Expired),
+    });
     let znode =
         leader.and_then(|(_, node)| node.process()?.database().tree.get(text(fact, "path")));
     let value = text(fact, "value");
