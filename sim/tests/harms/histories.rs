@@ -54,7 +54,7 @@ fn a_history_tells_what_was_awaited_and_what_ended_the_wait() {
         (
             "stall-requests 3 for 25s; c1: create /a; advance 45s",
             "write-failed",
-            &["CONNECTIONLOSS", "rejects C1's create /a", "SESSIONMOVED"],
+            &["CONNECTIONLOSS", "C1's create /a is rejected", "SESSIONMOVED"],
         ),
         (
             "c2: create /a; advance 1s; delay 3->1 2s; c2: set /a \"x\"; advance 500ms; \

@@ -45,7 +45,7 @@ test("every message of the narration belongs to a sentence", () => {
 
 /** These sentences state a harm, a rule, a limit, an obstacle or a count, and so need no actor. */
 const STATES_A_RULE =
-  /^(ending|quorum|phase\.zxid)\.|^history\.noCopy$|^phase\.(chosen|blocked|held|repeated.*)$|^cause\.(init|sync)Limit$/;
+  /^(ending|quorum|phase\.zxid)\.|^history\.noCopy$|^phase\.(chosen|blocked|held|repeated.*|retry\.ignored)$|^cause\.(init|sync)Limit$/;
 
 describe.each(LANGUAGES)("in %s", (language) => {
   test("every sentence is short, begins with the actor, and uses only its arguments", async () => {
