@@ -99,7 +99,7 @@ fn is_true(fact: &Phrase, world: &World) -> bool {
     let client = world.clients().find(|(id, _)| host == Some(Host::Client(*id))).map(|it| it.1);
     let reply = client.and_then(|client| client.history().last()?.returned.as_ref());
     let leader = world.nodes().find(|(sid, _)| world.role(*sid) == Some(Role::Leading));
-    // Servers that have lost their data refuse a client before they can tell it of its expiry.
+    // Servers that have lost their data refuse a client before they can report its expiry.
     let is_forgotten = |id: SessionId| {
         let database = leader.and_then(|(_, node)| Some(node.process()?.database()));
         id.0 != 0 && database.is_some_and(|it| !it.sessions.contains_key(&id))

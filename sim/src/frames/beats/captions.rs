@@ -323,7 +323,10 @@ fn late_commit(scene: &StepContext<'_>, host: Host) -> Option<Statement> {
     let (epoch, _) = successor_of(scene, host)?;
     let is_late =
         |event: &Event| matches!(event, Event::Committed { zxid } if zxid.epoch() < epoch);
-    scene.has_event(host, &is_late).then(|| Sentence::CountsOldAcks { epoch }.at(host))
+    if !scene.has_event(host, &is_late) {
+        return None;
+    }
+    Some(Sentence::CountsOldAcks { epoch }.at(host))
 }
 
 /// An acceptor that accepts a proposal also promises its number, even without a PREPARE.

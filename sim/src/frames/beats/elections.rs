@@ -138,7 +138,10 @@ pub(super) fn ignored_retry(scene: &StepContext<'_>, retry: &Statement) -> Optio
     let ignores = |other| {
         scene.role(other) == Some(Role::Looking) && scene.vote(other).is_some_and(is_better)
     };
-    reaches_voter(scene, sid, &ignores).then(|| Sentence::WorseVoteIgnored.in_general())
+    if !reaches_voter(scene, sid, &ignores) {
+        return None;
+    }
+    Some(Sentence::WorseVoteIgnored.in_general())
 }
 
 /// Returns what a learner would not expect of a sentence about a vote.

@@ -45,7 +45,7 @@ export function filmOf(
     .map((stop) => ({ stop, start: stop.line ? excerptOf(record, stop.line).from : stop.position }))
     .sort((a, b) => a.start - b.start);
 
-  /** Of the phases that are under way, the one that has begun last is the one that moves. */
+  /** Of the phases that are in progress, the one that has begun last is the one that moves. */
   function captionAt({ position }: Instant, passed: Stop): string {
     const { stop = passed } =
       phases.findLast(({ stop, start }) => start <= position && stop.position > passed.position) ??
