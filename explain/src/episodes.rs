@@ -16,11 +16,8 @@ const SLACK_MS: i64 = 1000;
 /// A cause may be logged this long before the absence that it causes, and an error after it.
 const MARGIN_MS: i64 = 15_000;
 
-/// Absences that belong together, at most one for each log.
-pub(crate) struct Episode {
-    /// In the order of their beginnings.
-    pub absences: Vec<Absence>,
-}
+/// Absences that belong together, at most one for each log, in the order of their beginnings.
+type Episode = Vec<Absence>;
 
 pub(crate) struct Episodes<'a> {
     history: &'a History,
@@ -72,9 +69,9 @@ impl<'a> Episodes<'a> {
         let joined = recent.find(|index| self.belongs_to(&absence, &self.all[*index]));
         let index = joined.unwrap_or(self.all.len());
         if joined.is_none() {
-            self.all.push(Episode { absences: Vec::new() });
+            self.all.push(Episode::new());
         }
-        self.all[index].absences.push(absence);
+        self.all[index].push(absence);
 
         let first = &self.history.events[absence.first];
         self.by_log.entry(first.log).or_default().push((absence, index));
@@ -83,20 +80,20 @@ impl<'a> Episodes<'a> {
         }
     }
 
-    fn belongs_to(&self, absence: &Absence, episode: &Episode) -> bool {
+    fn belongs_to(&self, absence: &Absence, episode: &[Absence]) -> bool {
         let events = &self.history.events;
         let log = events[absence.first].log;
-        if episode.absences.iter().any(|other| events[other.first].log == log) {
+        if episode.iter().any(|other| events[other.first].log == log) {
             return false;
         }
 
         // A deposed leader notices only when it runs again.
         let term = self.history.term_of(absence.first);
-        let followed = self.history.term_of(episode.absences[0].first);
+        let followed = self.history.term_of(episode[0].first);
         let has_lost_it =
             followed.is_learner() && followed.leader.is_some() && followed.leader == term.server;
         let has_successor =
-            || episode.absences.iter().any(|it| self.history.term_of(it.last).epoch > term.epoch);
+            || episode.iter().any(|it| self.history.term_of(it.last).epoch > term.epoch);
         if term.role == Some(Role::Leading)
             && has_lost_it
             && followed.epoch == term.epoch
@@ -106,8 +103,8 @@ impl<'a> Episodes<'a> {
         }
 
         let begin = self.time(absence.first);
-        let episode_begin = self.time(episode.absences[0].first);
-        let episode_end = episode.absences.iter().map(|it| self.time(it.last)).max().unwrap_or(0);
+        let episode_begin = self.time(episode[0].first);
+        let episode_end = episode.iter().map(|it| self.time(it.last)).max().unwrap_or(0);
         let overlaps = begin <= episode_end + SLACK_MS;
         let is_soon = begin <= episode_begin + JOIN_MS;
         if !absence.is_start(self.history) {
@@ -119,7 +116,7 @@ impl<'a> Episodes<'a> {
                     && self.time(it.last) < begin
                     && (is_same_epoch || it.is_start(self.history))
             };
-            return overlaps && is_soon && !episode.absences.iter().all(has_joined);
+            return overlaps && is_soon && !episode.iter().all(has_joined);
         }
 
         // A new process may have been down since the episode began, and may be what ends it.

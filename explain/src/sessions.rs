@@ -13,6 +13,7 @@ const SILENCE_MS_MAX: i64 = 600_000;
 const RELAPSE_MS: i64 = 10_000;
 
 /// A period in which a program lacked a connection for at least one of its sessions.
+#[derive(Default)]
 pub(crate) struct Interruption {
     pub from: u32,
     /// The position of the line that connects again, or else of the last failure.
@@ -49,18 +50,11 @@ pub(crate) fn interruptions(history: &History) -> Vec<Interruption> {
             is_open = false;
             waiting.clear();
         }
-        if !is_open && state != SessionState::Connected && silence.is_some_and(|ms| ms < RELAPSE_MS)
-        {
-            is_open = true;
-        } else if !is_open && state != SessionState::Connected {
-            let sessions = BTreeSet::new();
-            all.push(Interruption {
-                from: event.position,
-                to: 0,
-                is_over: false,
-                sessions,
-                last_ms: None,
-            });
+        if !is_open && state != SessionState::Connected {
+            let is_relapse = silence.is_some_and(|ms| ms < RELAPSE_MS);
+            if !is_relapse {
+                all.push(Interruption { from: event.position, ..Interruption::default() });
+            }
             is_open = true;
         }
         if !is_open {
@@ -97,19 +91,15 @@ pub(crate) fn stretches(history: &History, shown: &Range<u32>) -> Vec<Stretch> {
     let mut lanes: Vec<Vec<Stretch>> = Vec::new();
     for (event, line, state) in states(history).filter(|it| shown.contains(&it.0.position)) {
         let position = event.position;
+        let stretch = |state, positions| Stretch { session: line.session, state, positions };
         let known = lanes.iter().position(|lane| lane[0].session == line.session);
         let Some(lane) = known.map(|index| &mut lanes[index]) else {
             if lanes.len() < LANES_MAX {
                 let mut lane = Vec::new();
                 if line.was_connected && shown.start < position {
-                    let positions = shown.start..position;
-                    lane.push(Stretch {
-                        session: line.session,
-                        state: SessionState::Connected,
-                        positions,
-                    });
+                    lane.push(stretch(SessionState::Connected, shown.start..position));
                 }
-                lane.push(Stretch { session: line.session, state, positions: position..position });
+                lane.push(stretch(state, position..position));
                 lanes.push(lane);
             }
             continue;
@@ -121,7 +111,7 @@ pub(crate) fn stretches(history: &History, shown: &Range<u32>) -> Vec<Stretch> {
         let Some(last) = lane.last_mut() else { continue };
         last.positions.end = position;
         if last.state != state && last.state != SessionState::Expired {
-            lane.push(Stretch { session: line.session, state, positions: position..position });
+            lane.push(stretch(state, position..position));
         }
     }
 

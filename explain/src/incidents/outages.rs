@@ -75,7 +75,7 @@ pub(super) fn add(context: &mut Context, episodes: &Episodes, incidents: &mut Ve
     let violations: Vec<u32> = violations.map(|it| it.position).collect();
 
     for (episode, members) in episodes.all.iter().zip(members) {
-        let mut case = Case::new(context, episode.absences.clone(), members);
+        let mut case = Case::new(context, episode.clone(), members);
         let stragglers = case.split_off_stragglers(context);
         for case in [Some(case), stragglers].into_iter().flatten() {
             let Some((mut incident, members)) = case.describe(context) else { continue };

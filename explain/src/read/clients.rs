@@ -57,7 +57,10 @@ pub(super) fn classify(text: &str, signs: &[Sign]) -> Sign {
         signs.iter().copied().filter(|it| *it != Sign::Error && *it != Sign::Attempt);
     let sign = specific.next().or(signs.first().copied()).unwrap_or(Sign::Error);
 
-    match (sign, phrase_sign_for(sign, text)) {
+    let leaves_cause_open =
+        matches!(sign, Sign::Error | Sign::Attempt | Sign::GaveUp | Sign::Closed);
+    let phrase = if leaves_cause_open { phrase_sign(text) } else { None };
+    match (sign, phrase) {
         (Sign::Error, Some(found)) => found,
         (_, Some(found @ (Sign::Refused | Sign::NoRoute | Sign::Unresolved))) => found,
         // From 3.9.3, this message ends the session, and a lost connection has another one.
@@ -68,14 +71,6 @@ pub(super) fn classify(text: &str, signs: &[Sign]) -> Sign {
             Sign::AssumedExpired
         }
         _ => sign,
-    }
-}
-
-/// Only these signs leave the cause open.
-fn phrase_sign_for(sign: Sign, text: &str) -> Option<Sign> {
-    match sign {
-        Sign::Error | Sign::Attempt | Sign::GaveUp | Sign::Closed => phrase_sign(text),
-        _ => None,
     }
 }
 

@@ -81,17 +81,6 @@ pub(crate) struct Input {
 }
 
 impl Reader {
-    /// Reads a file or an excerpt, which may hold the lines of several servers. It may be
-    /// compressed with gzip, or be a ZIP or tar archive of such files.
-    ///
-    /// # Errors
-    /// Fails if the input cannot be read, or exceeds a limit.
-    pub fn add(&mut self, input: &mut dyn Read) -> Result<(), Error> {
-        let file = self.files;
-        self.files += 1;
-        self.add_file(file, input)
-    }
-
     fn add_text(&mut self, input: &mut dyn BufRead) -> Result<(), Error> {
         // The first lines show in which order the file must be read.
         let mut sample = Vec::new();

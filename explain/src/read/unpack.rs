@@ -63,7 +63,14 @@ fn invalid(reason: &str) -> Error {
 }
 
 impl Reader {
-    pub(super) fn add_file(&mut self, file: usize, input: &mut dyn Read) -> Result<(), Error> {
+    /// Reads a file or an excerpt, which may hold the lines of several servers. It may be
+    /// compressed with gzip, or be a ZIP or tar archive of such files.
+    ///
+    /// # Errors
+    /// Fails if the input cannot be read, or exceeds a limit.
+    pub fn add(&mut self, input: &mut dyn Read) -> Result<(), Error> {
+        let file = self.files;
+        self.files += 1;
         let lines = self.lines.count;
         let skipped = self.skipped.len();
         self.unpack(&Place { file, member: None, depth: 0 }, input)?;

@@ -65,9 +65,8 @@ impl Witnesses<'_> {
             Kind::QuorumPort if finding.id != Topic::QuorumPortTls => "quorumPort",
             Kind::PortRefused | Kind::NoCallback => "port",
             Kind::PortUnreachable if !matches!(finding.id, Topic::PortUnreachableTls) => "port",
-            Kind::LeaderStopped => "stopped",
+            Kind::LeaderStopped | Kind::LeaderLost | Kind::LearnerLost => "stopped",
             Kind::LeaderTimedOut | Kind::LearnerTimedOut => "silent",
-            Kind::LeaderLost | Kind::LearnerLost => "stopped",
             _ => return None,
         };
         let event = &self.history.events[self.order.events[finding.position as usize] as usize];

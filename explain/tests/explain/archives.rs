@@ -30,7 +30,7 @@ fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
     archive.finish().expect("in memory")
 }
 
-fn gzip(content: &[u8]) -> Vec<u8> {
+pub fn gzip(content: &[u8]) -> Vec<u8> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::fast());
     encoder.write_all(content).expect("in memory");
     encoder.finish().expect("in memory")

@@ -1,11 +1,10 @@
 //! The same logs give the same findings in every layout and encoding.
 
-use std::io::{self, Read, Write};
+use std::io::{self, Read};
 
-use flate2::Compression;
-use flate2::write::GzEncoder;
 use zablab_explain::{Error, Reader, Report};
 
+use crate::archives::gzip;
 use crate::runs::logs;
 use crate::{explain, topics};
 
@@ -97,10 +96,7 @@ fn encodings_rotation_and_copies_do_not_change_the_findings() {
         |log| format!("\u{feff}{log}").encode_utf16().flat_map(u16::to_le_bytes).collect(),
         |log| log.encode_utf16().flat_map(u16::to_be_bytes).collect(),
         |log| [b"\xc8\xd5\xd6\xbe\n", log.as_bytes()].concat(),
-        |log| {
-            let mut encoder = GzEncoder::new(Vec::new(), Compression::fast());
-            encoder.write_all(log.as_bytes()).and_then(|()| encoder.finish()).expect("in memory")
-        },
+        |log| gzip(log.as_bytes()),
     ];
     for encode in encodings {
         assert_eq!(conclusions(&explain(&Vec::from_iter(logs.iter().map(encode)))), expected);
