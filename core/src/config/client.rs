@@ -95,7 +95,7 @@ impl ClientConfig {
             jaas_file: keys.take(JAAS_FILE).map(|property| property.value),
             allows_sasl,
             section: keys.take("sasl.clientconfig").map(|property| property.value),
-            warnings: keys.into_warnings(),
+            warnings: keys.warnings,
             jaas_settings,
         })
     }

@@ -41,10 +41,6 @@ impl ConfigReader {
         }
         Some(property.value)
     }
-
-    pub(super) fn autocreate_dirs(&mut self) -> Result<bool, ConfigError> {
-        self.read_boolean("datadir.autocreate", true)
-    }
 }
 
 #[cfg(test)]

@@ -76,7 +76,7 @@ impl Ensemble {
                 ensemble.version =
                     version.map_err(|_| property.invalid_number("a hexadecimal number"))?;
             } else {
-                ensemble.insert_with(&property, parse_entry)?;
+                ensemble.insert_property(&property, parse_entry)?;
             }
         }
         ensemble.check_hierarchy()?;
@@ -111,26 +111,20 @@ impl Ensemble {
         self.servers.iter().find(|(_, entry)| !entry.more.is_empty()).map(|(sid, _)| *sid)
     }
 
-    /// Adds the property if it is a membership key, and returns whether it was one.
-    pub(super) fn insert_property(&mut self, property: &Property) -> Result<bool, ConfigError> {
-        self.insert_with(property, ServerEntry::parse)
-    }
-
-    fn insert_with(
+    /// Adds the property if it is a membership key.
+    pub(super) fn insert_property(
         &mut self,
         property: &Property,
         parse_entry: ParseEntry,
-    ) -> Result<bool, ConfigError> {
+    ) -> Result<(), ConfigError> {
         if let Some(number) = property.key.strip_prefix("group.") {
-            let hierarchy = self.hierarchy.get_or_insert_default();
-            return hierarchy.insert_group(number, property).map(|()| true);
+            return self.hierarchy.get_or_insert_default().insert_group(number, property);
         }
         if let Some(number) = property.key.strip_prefix("weight.") {
-            let hierarchy = self.hierarchy.get_or_insert_default();
-            return hierarchy.insert_weight(number, property).map(|()| true);
+            return self.hierarchy.get_or_insert_default().insert_weight(number, property);
         }
 
-        let Some(number) = property.key.strip_prefix("server.") else { return Ok(false) };
+        let Some(number) = property.key.strip_prefix("server.") else { return Ok(()) };
         let sid = parse_sid(number).ok_or_else(|| property.invalid_number(SID_FORM))?;
         let entry = parse_entry(&property.value).map_err(|bad| match bad {
             EntryError::Form => property.invalid_value(ENTRY_FORM),
@@ -143,7 +137,7 @@ impl Ensemble {
         if self.servers.len() > SERVERS_MAX {
             return Err(ConfigError::TooManyServers { max: SERVERS_MAX });
         }
-        Ok(true)
+        Ok(())
     }
 
     /// Checks that every voter is in a group and that some voter has a nonzero weight. As in

@@ -31,7 +31,7 @@ const TRIMMED_OPTIONS: [&str; 8] = [
 #[derive(Clone)]
 pub(super) struct ConfigReader {
     pub(super) properties: SortedMap<String, Property>,
-    warnings: Vec<String>,
+    pub(super) warnings: Vec<String>,
 }
 
 /// A line with a known key, and how it deviates from the syntax that ZooKeeper accepts.
@@ -343,10 +343,6 @@ impl ConfigReader {
             }
         }
         Ok(())
-    }
-
-    pub(super) fn into_warnings(self) -> Vec<String> {
-        self.warnings
     }
 }
 

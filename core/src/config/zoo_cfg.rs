@@ -56,7 +56,7 @@ impl ServerConfig {
         let mut keys = ConfigReader::with_options(sources.zoo_cfg, sources.options)?;
         let config = ServerConfig::from_keys(&mut keys, sources);
         let config = config.and_then(|config| keys.check_unused_keys().map(|()| config));
-        let warnings = keys.into_warnings();
+        let warnings = keys.warnings;
         match config {
             Ok(config) => Ok(ServerConfig { warnings, ..config }),
             Err(error) => Err(ConfigLoadError { error: Box::new(error), warnings }),
@@ -120,7 +120,7 @@ impl ServerConfig {
             data_dir,
             data_log_dir,
             files,
-            creates_dirs: keys.autocreate_dirs()?,
+            creates_dirs: keys.read_boolean("datadir.autocreate", true)?,
             purge: keys.purge_config()?,
             silence_max_ms,
             quorum_auth: keys.quorum_auth(has_ensemble, jaas.is_some())?,
@@ -233,7 +233,10 @@ impl ConfigReader {
         if voters == 0 {
             return Err(ConfigError::NoParticipants);
         }
-        let me = self.my_id(myid, data_dir)?;
+        let me = parse_myid(myid, data_dir)?;
+        if !(1..=255).contains(&me.0) {
+            self.warn(format!("myid is {me}; the recommended range is 1 to 255"));
+        }
         let Some(entry) = ensemble.servers.get(&me) else {
             return Err(ConfigError::MyIdNotListed { me });
         };
@@ -247,26 +250,12 @@ impl ConfigReader {
 
     pub(super) fn ensemble(&mut self) -> Result<Ensemble, ConfigError> {
         let mut ensemble = Ensemble::default();
-        let mut taken = Vec::new();
-        for (key, property) in &self.properties {
-            if ensemble.insert_property(property)? {
-                taken.push(key.clone());
-            }
+        for property in self.properties.values() {
+            ensemble.insert_property(property, ServerEntry::parse)?;
         }
-
-        for key in taken {
-            self.properties.remove(&key);
-        }
+        self.properties.retain(|key, _| !dynamic::is_dynamic(key));
         ensemble.check_hierarchy()?;
         Ok(ensemble)
-    }
-
-    fn my_id(&mut self, myid: Option<&str>, data_dir: &str) -> Result<ServerId, ConfigError> {
-        let me = parse_myid(myid, data_dir)?;
-        if !(1..=255).contains(&me.0) {
-            self.warn(format!("myid is {me}; the recommended range is 1 to 255"));
-        }
-        Ok(me)
     }
 
     fn warn_about_roles(
