@@ -101,7 +101,7 @@ impl Command {
             return Err(spec.usage_error());
         }
 
-        if let Some(command) = read::parse(spec, &arguments)? {
+        if let Some(command) = read::parse(spec, &arguments) {
             return Ok(Command::Read(command));
         }
         if let Some(command) = write::parse(spec, &arguments)? {
@@ -163,12 +163,12 @@ impl Command {
 }
 
 #[cfg(test)]
-mod tests {
+pub(super) mod tests {
     use super::super::output::DataFormat;
     use super::super::words::split;
     use super::*;
 
-    fn parse(line: &str) -> Result<Command, CliError> {
+    pub(crate) fn parse(line: &str) -> Result<Command, CliError> {
         Command::parse(&split(line).expect("unbalanced quotes"), |_| {})
     }
 

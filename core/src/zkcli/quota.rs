@@ -93,9 +93,8 @@ pub(crate) fn parse(
         "setquota" => {
             let mut limits = QuotaStats::UNLIMITED;
             for flag in FLAGS {
-                let Some(text) = arguments.value(flag) else { continue };
-                *limit(&mut limits, flag) = spec.parse_number(flag, text)?;
-                let value = *limit(&mut limits, flag);
+                let Some(value) = spec.number(arguments, flag)? else { continue };
+                *limit(&mut limits, flag) = value;
                 let counts = matches!(flag, "n" | "N");
                 if counts && value <= 0 {
                     let message = "the num quota must be greater than zero";

@@ -134,17 +134,11 @@ pub(crate) const SPECS: &[CommandSpec] = &[
 ];
 
 /// Parses a read command. Returns `None` if `spec` is for another command.
-///
-/// # Errors
-/// Never fails; the signature matches the other command parsers.
-pub(crate) fn parse(
-    spec: &CommandSpec,
-    arguments: &Arguments,
-) -> Result<Option<ReadCommand>, CliError> {
+pub(crate) fn parse(spec: &CommandSpec, arguments: &Arguments) -> Option<ReadCommand> {
     let path = || Path::from(arguments.word(0));
     let watch = arguments.has("w");
     let stat = arguments.has("s");
-    Ok(Some(match spec.name {
+    Some(match spec.name {
         "ls" if arguments.has("R") => ReadCommand::Tree { path: path(), watch },
         "ls" => ReadCommand::Ls { path: path(), watch, stat },
         "get" => {
@@ -167,8 +161,8 @@ pub(crate) fn parse(
             ReadCommand::Ephemerals { prefix }
         }
         "getAllChildrenNumber" => ReadCommand::Descendants { path: path() },
-        _ => return Ok(None),
-    }))
+        _ => return None,
+    })
 }
 
 impl ReadCommand {

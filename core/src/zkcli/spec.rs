@@ -6,7 +6,7 @@ use alloc::{format, vec};
 use core::ops::RangeInclusive;
 
 use super::error::CliError;
-use super::words::Flag;
+use super::words::{Arguments, Flag};
 
 /// The name, syntax and help text of a command.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -56,16 +56,17 @@ impl CommandSpec {
         lines.join("\n")
     }
 
-    /// Parses the integer value of option `flag`.
+    /// Parses the integer value of option `flag`, if it is given.
     ///
     /// # Errors
-    /// Fails if `text` is not an integer or is out of range.
-    pub(crate) fn parse_number<N: core::str::FromStr>(
+    /// Fails if the value is not an integer or is out of range.
+    pub(crate) fn number<N: core::str::FromStr>(
         &self,
+        arguments: &Arguments,
         flag: &str,
-        text: &str,
-    ) -> Result<N, CliError> {
+    ) -> Result<Option<N>, CliError> {
+        let Some(text) = arguments.value(flag) else { return Ok(None) };
         let wrong = |_| CliError::Usage(format!("{} -{flag}: invalid number '{text}'", self.name));
-        text.parse().map_err(wrong)
+        text.parse().map(Some).map_err(wrong)
     }
 }

@@ -156,10 +156,7 @@ pub(crate) fn parse(
     arguments: &Arguments,
 ) -> Result<Option<WriteCommand>, CliError> {
     let path = || Path::from(arguments.word(0));
-    let version = || match arguments.value("v") {
-        Some(text) => spec.parse_number("v", text),
-        None => Ok(ANY_VERSION),
-    };
+    let version = || spec.number(arguments, "v").map(|given| given.unwrap_or(ANY_VERSION));
     Ok(Some(match spec.name {
         "create" => create(spec, arguments)?,
         "set" => {
@@ -174,10 +171,7 @@ pub(crate) fn parse(
         }
         "delete" => WriteCommand::Delete { path: path(), version: version()? },
         "deleteall" => {
-            let batch = match arguments.value("b") {
-                Some(text) => spec.parse_number("b", text)?,
-                None => DEFAULT_BATCH_SIZE,
-            };
+            let batch = spec.number(arguments, "b")?.unwrap_or(DEFAULT_BATCH_SIZE);
             WriteCommand::DeleteAll { path: path(), batch }
         }
         "setAcl" => WriteCommand::SetAcl {
@@ -212,7 +206,7 @@ fn create(spec: &CommandSpec, arguments: &Arguments) -> Result<WriteCommand, Cli
         return usage("TTLs cannot be used with Container znodes");
     }
 
-    let ttl_ms = arguments.value("t").map(|text| spec.parse_number("t", text)).transpose()?;
+    let ttl_ms = spec.number(arguments, "t")?;
     if ttl_ms.is_some_and(|ms| Owner::Ttl(ms).encode().is_none()) {
         let text = format!("ttl must be positive and cannot be larger than: {TTL_MAX_MS}");
         return usage(&text);
@@ -375,13 +369,8 @@ fn batch_len(paths: &[Path], count_max: usize) -> usize {
 #[cfg(test)]
 mod tests {
     use super::super::command::Command;
-    use super::super::words::split;
+    use super::super::command::tests::parse;
     use super::*;
-
-    fn parse(line: &str) -> Result<Command, String> {
-        let words = split(line).expect("unbalanced quotes");
-        Command::parse(&words, |_| {}).map_err(|error| error.to_string())
-    }
 
     fn created(line: &str) -> (CreateRequest, i64) {
         match parse(line) {
@@ -418,7 +407,7 @@ mod tests {
             ("create /a d world:anyone:r,ip:1.2.3.4:rx", "Unknown perm type: x"),
             ("set -b /a %", "% is not base64"),
         ] {
-            let refused = parse(line).expect_err("parsing should fail");
+            let refused = parse(line).expect_err("parsing should fail").to_string();
             assert!(refused.starts_with(said), "{line}: {refused}");
         }
     }
