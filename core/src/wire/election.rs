@@ -136,11 +136,7 @@ impl InitialMessage {
         if entry.more.is_empty() {
             return InitialMessage::V1 { sid, address: entry.election.clone() };
         }
-        let mut addresses = Vec::new();
-        for address in entry.election_addrs() {
-            addresses.push(address.clone());
-        }
-        InitialMessage::V2 { sid, addresses }
+        InitialMessage::V2 { sid, addresses: entry.election_addrs().cloned().collect() }
     }
 
     /// Returns the sender's server id.
@@ -173,7 +169,8 @@ impl InitialMessage {
         match self {
             InitialMessage::Sid { .. } => {}
             InitialMessage::V1 { .. } | InitialMessage::V2 { .. } => {
-                out.ustring(&join_addresses(self.addresses()));
+                let addresses: Vec<_> = self.addresses().iter().map(HostPort::to_string).collect();
+                out.ustring(&addresses.join("|"));
             }
         }
         out.finish()
@@ -218,26 +215,6 @@ impl InitialMessage {
 
 /// The valid lengths of the address list.
 const ADDR_LENS: core::ops::RangeInclusive<usize> = 1..=ELECTION_ADDR_MAX;
-
-fn join_addresses(addresses: &[HostPort]) -> String {
-    let mut text = String::new();
-    for address in addresses {
-        if !text.is_empty() {
-            text.push('|');
-        }
-        let is_v6 = address.host.contains(':');
-        if is_v6 {
-            text.push('[');
-        }
-        text.push_str(&address.host);
-        if is_v6 {
-            text.push(']');
-        }
-        text.push(':');
-        text.push_str(&address.port.to_string());
-    }
-    text
-}
 
 fn parse_address(text: &str) -> Result<HostPort, ElectionError> {
     let bad = || ElectionError::BadAddress { address: String::from(text) };

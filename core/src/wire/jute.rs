@@ -133,11 +133,8 @@ impl Reader {
     /// # Errors
     /// `Short`, `UnreasonableLength` or `BadUtf8`.
     pub(crate) fn ustring(&mut self) -> Result<Option<&str>, JuteError> {
-        let Some(length) = self.length()? else { return Ok(None) };
-        let start = self.advance(length)?;
-        core::str::from_utf8(&self.bytes[start..start + length])
-            .map(Some)
-            .map_err(|_| JuteError::BadUtf8 { offset: start })
+        let offset = self.offset + size_of::<i32>();
+        self.slice()?.map(str::from_utf8).transpose().map_err(|_| JuteError::BadUtf8 { offset })
     }
 
     /// Reads a UTF-8 string that must not be null, such as a path.
