@@ -20,20 +20,14 @@ pub fn parse_acl(text: &str) -> Option<Vec<Acl>> {
 
 /// Formats an ACL in the syntax that [`parse_acl`] accepts.
 pub fn acl_text(list: &[Acl]) -> String {
-    let mut text = String::new();
-    for acl in list {
-        if !text.is_empty() {
-            text.push(',');
-        }
-        text.push_str(&acl.id.scheme);
-        text.push(':');
-        text.push_str(&acl.id.id);
-        text.push(':');
-        text.extend(
-            PERMISSION_LETTERS.iter().filter(|(_, bit)| acl.perms & bit != 0).map(|(c, _)| c),
-        );
-    }
-    text
+    let entries: Vec<String> = list.iter().map(entry_text).collect();
+    entries.join(",")
+}
+
+fn entry_text(acl: &Acl) -> String {
+    let granted = PERMISSION_LETTERS.iter().filter(|(_, bit)| acl.perms & bit != 0);
+    let letters: String = granted.map(|(letter, _)| letter).collect();
+    [&*acl.id.scheme, &acl.id.id, &letters].join(":")
 }
 
 fn parse_entry(text: &str) -> Option<Acl> {

@@ -222,7 +222,8 @@ impl Process for Session {
             }
             Input::ConnUp { conn } | Input::ConnDown { conn } | Input::Bytes { conn, .. }
                 if !self.is_current_connection(conn) => {}
-            Input::Start => self.start(now, out),
+            Input::Start if matches!(self.phase, Phase::Idle) => self.start_connecting(now, out),
+            Input::Start => {}
             Input::ConnUp { .. } => self.start_handshake(now, out),
             Input::ConnDown { .. } => self.connection_lost(now, out),
             Input::Bytes { chunk, .. } => self.read(now, chunk, out),
@@ -319,12 +320,6 @@ impl Session {
         match self.search {
             None => SessionState::Connected { session, server },
             Some(_) => SessionState::ConnectedReadOnly { session, server },
-        }
-    }
-
-    fn start(&mut self, now: MonoTime, out: &mut Output<Effect>) {
-        if matches!(self.phase, Phase::Idle) {
-            self.start_connecting(now, out);
         }
     }
 

@@ -38,10 +38,20 @@ impl Fixture {
     /// Creates a fixture whose session is established on the first server.
     fn connected(server_count: usize) -> Fixture {
         let mut fixture = Fixture::new(server_count);
-        let effects = fixture.input(Input::Start);
-        fixture.expect_connect(&effects);
+        fixture.start();
         fixture.complete_handshake(SESSION);
         fixture
+    }
+
+    fn with_chroot(path: &str) -> Fixture {
+        let mut fixture = Fixture::connected(1);
+        fixture.session = fixture.session.with_chroot(Chroot::new(path).expect("valid chroot"));
+        fixture
+    }
+
+    fn start(&mut self) {
+        let effects = self.input(Input::Start);
+        self.expect_connect(&effects);
     }
 
     fn input(&mut self, input: Input) -> Vec<Effect> {
@@ -145,8 +155,7 @@ fn changed(state: SessionState) -> Effect {
 #[test]
 fn handshake_matches_java_client() {
     let mut fixture = Fixture::new(1);
-    let effects = fixture.input(Input::Start);
-    fixture.expect_connect(&effects);
+    fixture.start();
     let effects = fixture.input(Input::ConnUp { conn: fixture.conn });
     let [Effect::Send { frame, .. }] = &effects[..] else { panic!("{effects:?}") };
     let mut recorded = vec![0, 0, 0, 45];
@@ -158,8 +167,7 @@ fn handshake_matches_java_client() {
     assert_eq!(frame[..], recorded);
 
     let mut fixture = Fixture::new(1);
-    let effects = fixture.input(Input::Start);
-    fixture.expect_connect(&effects);
+    fixture.start();
     let connected = SessionState::Connected { session: SESSION, server: 0 };
     assert_eq!(fixture.complete_handshake(SESSION), [changed(connected)]);
     assert_eq!(fixture.session.view().timeout_ms, NEGOTIATED_MS);
@@ -169,8 +177,7 @@ fn handshake_matches_java_client() {
 fn requests_are_sent_and_returned_in_order() {
     let mut fixture = Fixture::new(1);
     assert_eq!(fixture.submit(10, sync("/a")), []);
-    let effects = fixture.input(Input::Start);
-    fixture.expect_connect(&effects);
+    fixture.start();
     assert_eq!(fixture.submit(11, sync("/b")), []);
     let effects = fixture.complete_handshake(SESSION);
     assert_eq!(sent(&effects), [(1, sync("/a")), (2, sync("/b"))]);
@@ -227,8 +234,7 @@ fn connection_loss_fails_only_sent_requests() {
 #[test]
 fn tries_every_server_before_backing_off() {
     let mut fixture = Fixture::new(3);
-    let effects = fixture.input(Input::Start);
-    fixture.expect_connect(&effects);
+    fixture.start();
     let first = fixture.server;
     for step in 1..3 {
         let effects = fixture.down();
@@ -320,8 +326,7 @@ fn closing_waits_for_earlier_replies() {
 #[test]
 fn close_while_disconnected_completes_immediately() {
     let mut fixture = Fixture::new(1);
-    let effects = fixture.input(Input::Start);
-    fixture.expect_connect(&effects);
+    fixture.start();
     fixture.submit(1, sync("/a"));
     let expected = [
         Effect::Disconnect { conn: fixture.conn },
@@ -372,8 +377,7 @@ proptest! {
         cut in 1usize..40,
     ) {
         let mut rig = Fixture::new(1);
-        let effects = rig.input(Input::Start);
-        rig.expect_connect(&effects);
+        rig.start();
         if shaken {
             rig.complete_handshake(SESSION);
             rig.submit(1, exists("/a"));
@@ -400,8 +404,7 @@ fn credentials(secret: &'static str) -> Request {
 #[test]
 fn sends_credentials_first_on_each_connection() {
     let mut fixture = Fixture::new(1);
-    let effects = fixture.input(Input::Start);
-    fixture.expect_connect(&effects);
+    fixture.start();
     assert_eq!(fixture.submit(1, get("/a", true)), []);
     assert_eq!(fixture.submit(2, credentials("bob:secret")), []);
     let first = sent(&fixture.complete_handshake(SESSION));
@@ -452,12 +455,7 @@ fn refused_credentials_end_the_session() {
 
 #[test]
 fn paths_are_relative_to_chroot() {
-    let mut fixture = Fixture::new(1);
-    let chroot = Chroot::new("/app").expect("valid chroot");
-    fixture.session = fixture.session.clone().with_chroot(chroot);
-    let effects = fixture.input(Input::Start);
-    fixture.expect_connect(&effects);
-    fixture.complete_handshake(SESSION);
+    let mut fixture = Fixture::with_chroot("/app");
     assert_eq!(sent(&fixture.submit(1, sync("/a"))), [(1, sync("/app/a"))]);
     assert_eq!(fixture.reply(1, 5, 0, &synced("/app/a")), [returned(1, Some(5), Ok(synced("/a")))]);
     assert_eq!(sent(&fixture.submit(2, get("/", true))), [(2, get("/app", true))]);
@@ -470,12 +468,7 @@ fn paths_are_relative_to_chroot() {
 
 #[test]
 fn unrooted_requests_bypass_chroot() {
-    let mut fixture = Fixture::new(1);
-    fixture.session =
-        fixture.session.clone().with_chroot(Chroot::new("/app").expect("valid chroot"));
-    let effects = fixture.input(Input::Start);
-    fixture.expect_connect(&effects);
-    fixture.complete_handshake(SESSION);
+    let mut fixture = Fixture::with_chroot("/app");
     let unrooted = |call, path| Input::SubmitUnrooted { call: CallId(call), request: sync(path) };
     assert_eq!(sent(&fixture.input(unrooted(1, "/a"))), [(1, sync("/a"))]);
     assert_eq!(fixture.reply(1, 5, 0, &synced("/a")), [returned(1, Some(5), Ok(synced("/a")))]);
