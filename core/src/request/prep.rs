@@ -37,11 +37,11 @@ pub struct PrepContext<'a> {
     pub members: Option<EnsembleState<'a>>,
 }
 
-impl PrepContext<'_> {
-    /// Checks that the connection has one of `perms` on the znode.
-    fn check(&self, prepared: &Database, znode: &Znode, perms: i32) -> Result<(), ErrorCode> {
-        AclChecker { auth: self.auth, features: self.features }.check(&prepared.tree, znode, perms)
-    }
+/// The arguments of [`prep`] that every operation needs.
+struct Prep<'a> {
+    context: &'a PrepContext<'a>,
+    prepared: &'a Database,
+    quota_violations: &'a mut Vec<QuotaViolation>,
 }
 
 /// Converts a write request into a transaction that will be applied to the state `prepared`.
@@ -55,27 +55,22 @@ pub fn prep(
     prepared: &Database,
     quota_violations: &mut Vec<QuotaViolation>,
 ) -> Txn {
+    let mut prep = Prep { context, prepared, quota_violations };
     let made = match request {
         Request::CreateSession { timeout_ms } => Ok(Txn::CreateSession { timeout_ms: *timeout_ms }),
         Request::CloseSession => Ok(close_session(context, prepared)),
-        Request::Create(create) => {
-            prep_create(create, CreateKind::Create, context, prepared, quota_violations)
-        }
-        Request::Create2(create) => {
-            prep_create(create, CreateKind::Create2, context, prepared, quota_violations)
-        }
-        Request::Delete(delete) => prep_delete(delete, context, prepared),
-        Request::SetData(set) => prep_set_data(set, context, prepared, quota_violations),
-        Request::SetAcl(set) => prep_set_acl(set, context, prepared),
+        Request::Create(create) => prep.create(create, CreateKind::Create),
+        Request::Create2(create) => prep.create(create, CreateKind::Create2),
+        Request::Delete(delete) => prep.delete(delete),
+        Request::SetData(set) => prep.set_data(set),
+        Request::SetAcl(set) => prep.set_acl(set),
         Request::DeleteContainer { path } => prep_delete_container(path, prepared),
-        Request::CreateContainer(create) => {
-            prep_create(create, CreateKind::Container, context, prepared, quota_violations)
-        }
+        Request::CreateContainer(create) => prep.create(create, CreateKind::Container),
         Request::CreateTtl(CreateTtlRequest { create, ttl_ms }) => {
-            prep_create(create, CreateKind::Ttl(*ttl_ms), context, prepared, quota_violations)
+            prep.create(create, CreateKind::Ttl(*ttl_ms))
         }
-        Request::Multi(ops) => Ok(prep_multi(ops, context, prepared, quota_violations)),
-        Request::Reconfig(reconfig) => prep_reconfig(reconfig, context, prepared),
+        Request::Multi(ops) => Ok(prep.multi(ops)),
+        Request::Reconfig(reconfig) => prep.reconfig(reconfig),
         // ZooKeeper 3.8.0 logs a standalone check in a form that it cannot read on restart.
         Request::Check(_)
         | Request::Exists { .. }
@@ -99,6 +94,194 @@ pub fn prep(
     made.unwrap_or_else(error_txn)
 }
 
+impl Prep<'_> {
+    fn multi(&mut self, ops: &[MultiOp]) -> Txn {
+        let mut attempt = self.prepared.clone(); // later operations see earlier ones
+        let mut parts = Vec::with_capacity(ops.len());
+        let mut failed = false;
+        let mut lists_len = 0;
+
+        for op in ops {
+            if failed {
+                parts.push(error_txn(ErrorCode::RuntimeInconsistency));
+                continue;
+            }
+
+            let mut prep =
+                Prep { prepared: &attempt, quota_violations: self.quota_violations, ..*self };
+            let part = prep.multi_op(op).and_then(|part| {
+                lists_len += acl_size_increase(op, &part);
+                if lists_len > AUTH_ACL_BYTES_MAX { Err(ErrorCode::InvalidAcl) } else { Ok(part) }
+            });
+            let part = match part {
+                Ok(part) => {
+                    attempt.apply_with(&self.context.header, &part, false);
+                    part
+                }
+                Err(code) => {
+                    failed = true;
+                    error_txn(code)
+                }
+            };
+            parts.push(part);
+        }
+        Txn::Multi(parts)
+    }
+
+    fn multi_op(&mut self, op: &MultiOp) -> Result<Txn, ErrorCode> {
+        match op {
+            MultiOp::Create(create) => self.create(create, CreateKind::Create),
+            MultiOp::Create2(create) => self.create(create, CreateKind::Create2),
+            MultiOp::Delete(delete) => self.delete(delete),
+            MultiOp::SetData(set) => self.set_data(set),
+            MultiOp::Check(check) => self.check(check),
+            MultiOp::CreateContainer(create) => self.create(create, CreateKind::Container),
+            MultiOp::CreateTtl(CreateTtlRequest { create, ttl_ms }) => {
+                self.create(create, CreateKind::Ttl(*ttl_ms))
+            }
+        }
+    }
+
+    fn create(&mut self, request: &CreateRequest, kind: CreateKind) -> Result<Txn, ErrorCode> {
+        let mode = create_mode(request.flags, kind, self.context.features)?;
+        if self.context.is_local && mode.is_ephemeral() {
+            return Err(ErrorCode::SessionExpired);
+        }
+        self.check_session()?;
+
+        let (parent, _) = request.path.rsplit_once('/').ok_or(ErrorCode::BadArguments)?;
+        if request.path.contains('\0') {
+            return Err(ErrorCode::BadArguments);
+        }
+        let acl = fix_up_acl(&request.acl, self.context.auth, self.context.features)?;
+        let parent = find(self.prepared, parent)?;
+        self.check_acl(parent, CREATE)?;
+
+        let path = if mode.is_sequential() {
+            sequential_path(&request.path, parent.cversion)
+        } else {
+            request.path.clone()
+        };
+        if !path::is_valid(&path) {
+            return Err(ErrorCode::BadArguments);
+        }
+        if self.prepared.tree.get(&path).is_some() {
+            return Err(ErrorCode::NodeExists);
+        }
+        if matches!(parent.owner(), Owner::Session(_)) {
+            return Err(ErrorCode::NoChildrenForEphemerals);
+        }
+
+        let bytes = request.data.as_ref().map_or(0, Bytes::len) as i64;
+        self.check_quota(&path, (1, bytes))?;
+        Ok(Txn::Create(CreateTxn {
+            path,
+            data: request.data.clone(),
+            acl,
+            kind,
+            // Containers and TTL znodes cannot be ephemeral: the opcode overrides the flag.
+            ephemeral: mode.is_ephemeral()
+                && matches!(kind, CreateKind::Create | CreateKind::Create2),
+            parent_cversion: parent.cversion.wrapping_add(1),
+        }))
+    }
+
+    fn delete(&self, request: &DeleteRequest) -> Result<Txn, ErrorCode> {
+        self.check_session()?;
+        let path = &request.path;
+        let (parent, _) = path.rsplit_once('/').ok_or(ErrorCode::BadArguments)?;
+        if path.contains('\0') || path::is_special(path) {
+            return Err(ErrorCode::BadArguments);
+        }
+
+        self.check_acl(find(self.prepared, parent)?, DELETE)?;
+        let znode = find(self.prepared, path)?;
+        next_version(znode.version, request.version)?;
+        if znode.children > 0 {
+            return Err(ErrorCode::NotEmpty);
+        }
+        Ok(Txn::Delete { path: path.clone(), container: false })
+    }
+
+    fn set_data(&mut self, request: &SetDataRequest) -> Result<Txn, ErrorCode> {
+        self.check_session()?;
+        let znode = find_valid(self.prepared, &request.path)?;
+        self.check_acl(znode, WRITE)?;
+
+        let bytes = request.data.as_ref().map_or(0, Bytes::len) as i64 - znode.data_len() as i64;
+        self.check_quota(&request.path, (0, bytes))?;
+        let version = next_version(znode.version, request.version)?;
+        Ok(Txn::SetData {
+            path: request.path.clone(),
+            data: request.data.clone(),
+            version,
+            reconfig: false,
+        })
+    }
+
+    /// Prepares a reconfig. As in ZooKeeper, the config znode's version is always set to -1.
+    fn reconfig(&self, request: &ReconfigRequest) -> Result<Txn, ErrorCode> {
+        let PrepContext { header, features, members, .. } = *self.context;
+        let next = next_ensemble(request, header.zxid, features, members)?;
+        self.check_acl(find(self.prepared, path::CONFIG)?, WRITE)?;
+        let data = Some(config_znode_data(&next));
+        Ok(Txn::SetData { path: path::CONFIG.into(), data, version: -1, reconfig: true })
+    }
+
+    fn set_acl(&self, request: &SetAclRequest) -> Result<Txn, ErrorCode> {
+        self.check_session()?;
+        if !path::is_valid(&request.path) {
+            return Err(ErrorCode::BadArguments);
+        }
+        let acl = fix_up_acl(&request.acl, self.context.auth, self.context.features)?;
+        let znode = find(self.prepared, &request.path)?;
+        self.check_acl(znode, ADMIN)?;
+        let version = next_version(znode.aversion, request.version)?;
+        Ok(Txn::SetAcl { path: request.path.clone(), acl, version })
+    }
+
+    fn check(&self, request: &CheckVersionRequest) -> Result<Txn, ErrorCode> {
+        self.check_session()?;
+        let znode = find_valid(self.prepared, &request.path)?;
+        self.check_acl(znode, READ)?;
+        // ZooKeeper stores the incremented version, although a check changes nothing.
+        let version = next_version(znode.version, request.version)?;
+        Ok(Txn::Check { path: request.path.clone(), version })
+    }
+
+    /// Checks that adding `count` znodes and `bytes` bytes stays within the subtree's hard quota,
+    /// and records every exceeded quota.
+    fn check_quota(&mut self, path: &str, (count, bytes): (i64, i64)) -> Result<(), ErrorCode> {
+        if !self.context.features.enforce_quota {
+            return Ok(());
+        }
+        for exceeded in self.prepared.tree.check_quota(path, count, bytes) {
+            let is_refused = exceeded.hard;
+            self.quota_violations.push(exceeded);
+            if is_refused {
+                return Err(ErrorCode::QuotaExceeded);
+            }
+        }
+        Ok(())
+    }
+
+    /// Rejects writes from a session that is being closed, so that no ephemeral can outlive it.
+    fn check_session(&self) -> Result<(), ErrorCode> {
+        if !self.context.is_local
+            && !self.prepared.sessions.contains_key(&self.context.header.session)
+        {
+            return Err(ErrorCode::SessionExpired);
+        }
+        Ok(())
+    }
+
+    /// Checks that the connection has one of `perms` on the znode.
+    fn check_acl(&self, znode: &Znode, perms: i32) -> Result<(), ErrorCode> {
+        let PrepContext { auth, features, .. } = *self.context;
+        AclChecker { auth, features }.check(&self.prepared.tree, znode, perms)
+    }
+}
+
 fn error_txn(code: ErrorCode) -> Txn {
     Txn::Error(code.to_wire())
 }
@@ -108,42 +291,6 @@ fn error_txn(code: ErrorCode) -> Txn {
 fn close_session(context: &PrepContext<'_>, prepared: &Database) -> Txn {
     let ephemerals = prepared.tree.ephemerals_of(context.header.session);
     Txn::CloseSession { paths: Some(ephemerals.cloned().collect()) }
-}
-
-fn prep_multi(
-    ops: &[MultiOp],
-    context: &PrepContext<'_>,
-    prepared: &Database,
-    quota_violations: &mut Vec<QuotaViolation>,
-) -> Txn {
-    let mut attempt = prepared.clone(); // later operations see earlier ones
-    let mut parts = Vec::with_capacity(ops.len());
-    let mut failed = false;
-    let mut lists_len = 0;
-
-    for op in ops {
-        if failed {
-            parts.push(error_txn(ErrorCode::RuntimeInconsistency));
-            continue;
-        }
-
-        let part = prep_multi_op(op, context, &attempt, quota_violations).and_then(|part| {
-            lists_len += acl_size_increase(op, &part);
-            if lists_len > AUTH_ACL_BYTES_MAX { Err(ErrorCode::InvalidAcl) } else { Ok(part) }
-        });
-        let part = match part {
-            Ok(part) => {
-                attempt.apply_with(&context.header, &part, false);
-                part
-            }
-            Err(code) => {
-                failed = true;
-                error_txn(code)
-            }
-        };
-        parts.push(part);
-    }
-    Txn::Multi(parts)
 }
 
 /// Returns how many bytes longer the stored ACL is than the ACL in the request.
@@ -157,80 +304,6 @@ fn acl_size_increase(op: &MultiOp, part: &Txn) -> usize {
     };
     let Txn::Create(made) = part else { return 0 };
     Acl::list_len(&made.acl).saturating_sub(Acl::list_len(&sent.acl))
-}
-
-fn prep_multi_op(
-    op: &MultiOp,
-    context: &PrepContext<'_>,
-    prepared: &Database,
-    quota_violations: &mut Vec<QuotaViolation>,
-) -> Result<Txn, ErrorCode> {
-    match op {
-        MultiOp::Create(create) => {
-            prep_create(create, CreateKind::Create, context, prepared, quota_violations)
-        }
-        MultiOp::Create2(create) => {
-            prep_create(create, CreateKind::Create2, context, prepared, quota_violations)
-        }
-        MultiOp::Delete(delete) => prep_delete(delete, context, prepared),
-        MultiOp::SetData(set) => prep_set_data(set, context, prepared, quota_violations),
-        MultiOp::Check(check) => prep_check(check, context, prepared),
-        MultiOp::CreateContainer(create) => {
-            prep_create(create, CreateKind::Container, context, prepared, quota_violations)
-        }
-        MultiOp::CreateTtl(CreateTtlRequest { create, ttl_ms }) => {
-            prep_create(create, CreateKind::Ttl(*ttl_ms), context, prepared, quota_violations)
-        }
-    }
-}
-
-fn prep_create(
-    request: &CreateRequest,
-    kind: CreateKind,
-    context: &PrepContext<'_>,
-    prepared: &Database,
-    quota_violations: &mut Vec<QuotaViolation>,
-) -> Result<Txn, ErrorCode> {
-    let mode = create_mode(request.flags, kind, context.features)?;
-    if context.is_local && mode.is_ephemeral() {
-        return Err(ErrorCode::SessionExpired);
-    }
-    check_session(context, prepared)?;
-
-    let (parent, _) = request.path.rsplit_once('/').ok_or(ErrorCode::BadArguments)?;
-    if request.path.contains('\0') {
-        return Err(ErrorCode::BadArguments);
-    }
-    let acl = fix_up_acl(&request.acl, context.auth, context.features)?;
-    let parent = find(prepared, parent)?;
-    context.check(prepared, parent, CREATE)?;
-
-    let path = if mode.is_sequential() {
-        sequential_path(&request.path, parent.cversion)
-    } else {
-        request.path.clone()
-    };
-    if !path::is_valid(&path) {
-        return Err(ErrorCode::BadArguments);
-    }
-    if prepared.tree.get(&path).is_some() {
-        return Err(ErrorCode::NodeExists);
-    }
-    if matches!(parent.owner(), Owner::Session(_)) {
-        return Err(ErrorCode::NoChildrenForEphemerals);
-    }
-
-    let bytes = request.data.as_ref().map_or(0, Bytes::len) as i64;
-    check_quota(context, prepared, &path, (1, bytes), quota_violations)?;
-    Ok(Txn::Create(CreateTxn {
-        path,
-        data: request.data.clone(),
-        acl,
-        kind,
-        // Containers and TTL znodes cannot be ephemeral: the opcode overrides the flag.
-        ephemeral: mode.is_ephemeral() && matches!(kind, CreateKind::Create | CreateKind::Create2),
-        parent_cversion: parent.cversion.wrapping_add(1),
-    }))
 }
 
 /// Decodes the create flags and checks that they are valid for the operation.
@@ -257,27 +330,6 @@ fn sequential_path(path: &str, cversion: i32) -> Path {
     format!("{path}{cversion:010}").into()
 }
 
-fn prep_delete(
-    request: &DeleteRequest,
-    context: &PrepContext<'_>,
-    prepared: &Database,
-) -> Result<Txn, ErrorCode> {
-    check_session(context, prepared)?;
-    let path = &request.path;
-    let (parent, _) = path.rsplit_once('/').ok_or(ErrorCode::BadArguments)?;
-    if path.contains('\0') || path::is_special(path) {
-        return Err(ErrorCode::BadArguments);
-    }
-
-    context.check(prepared, find(prepared, parent)?, DELETE)?;
-    let znode = find(prepared, path)?;
-    next_version(znode.version, request.version)?;
-    if znode.children > 0 {
-        return Err(ErrorCode::NotEmpty);
-    }
-    Ok(Txn::Delete { path: path.clone(), container: false })
-}
-
 /// Prepares a deleteContainer. The leader issues this request itself, so no ACL is checked.
 fn prep_delete_container(path: &Path, prepared: &Database) -> Result<Txn, ErrorCode> {
     let znode = find(prepared, path)?;
@@ -288,99 +340,6 @@ fn prep_delete_container(path: &Path, prepared: &Database) -> Result<Txn, ErrorC
         Owner::Container | Owner::Ttl(_) => Ok(Txn::Delete { path: path.clone(), container: true }),
         Owner::Persistent | Owner::Session(_) => Err(ErrorCode::BadVersion),
     }
-}
-
-fn prep_set_data(
-    request: &SetDataRequest,
-    context: &PrepContext<'_>,
-    prepared: &Database,
-    quota_violations: &mut Vec<QuotaViolation>,
-) -> Result<Txn, ErrorCode> {
-    check_session(context, prepared)?;
-    let znode = find_valid(prepared, &request.path)?;
-    context.check(prepared, znode, WRITE)?;
-
-    let bytes = request.data.as_ref().map_or(0, Bytes::len) as i64 - znode.data_len() as i64;
-    check_quota(context, prepared, &request.path, (0, bytes), quota_violations)?;
-    let version = next_version(znode.version, request.version)?;
-    Ok(Txn::SetData {
-        path: request.path.clone(),
-        data: request.data.clone(),
-        version,
-        reconfig: false,
-    })
-}
-
-/// Prepares a reconfig. As in ZooKeeper, the config znode's version is always set to -1.
-fn prep_reconfig(
-    request: &ReconfigRequest,
-    context: &PrepContext<'_>,
-    prepared: &Database,
-) -> Result<Txn, ErrorCode> {
-    let PrepContext { header, features, members, .. } = *context;
-    let next = next_ensemble(request, header.zxid, features, members)?;
-    context.check(prepared, find(prepared, path::CONFIG)?, WRITE)?;
-    let data = Some(config_znode_data(&next));
-    Ok(Txn::SetData { path: path::CONFIG.into(), data, version: -1, reconfig: true })
-}
-
-fn prep_set_acl(
-    request: &SetAclRequest,
-    context: &PrepContext<'_>,
-    prepared: &Database,
-) -> Result<Txn, ErrorCode> {
-    check_session(context, prepared)?;
-    if !path::is_valid(&request.path) {
-        return Err(ErrorCode::BadArguments);
-    }
-    let acl = fix_up_acl(&request.acl, context.auth, context.features)?;
-    let znode = find(prepared, &request.path)?;
-    context.check(prepared, znode, ADMIN)?;
-    let version = next_version(znode.aversion, request.version)?;
-    Ok(Txn::SetAcl { path: request.path.clone(), acl, version })
-}
-
-fn prep_check(
-    request: &CheckVersionRequest,
-    context: &PrepContext<'_>,
-    prepared: &Database,
-) -> Result<Txn, ErrorCode> {
-    check_session(context, prepared)?;
-    let znode = find_valid(prepared, &request.path)?;
-    context.check(prepared, znode, READ)?;
-    // ZooKeeper stores the incremented version, although a check changes nothing.
-    let version = next_version(znode.version, request.version)?;
-    Ok(Txn::Check { path: request.path.clone(), version })
-}
-
-/// Checks that adding `count` znodes and `bytes` bytes stays within the subtree's hard quota, and
-/// records every exceeded quota.
-fn check_quota(
-    context: &PrepContext<'_>,
-    prepared: &Database,
-    path: &str,
-    (count, bytes): (i64, i64),
-    quota_violations: &mut Vec<QuotaViolation>,
-) -> Result<(), ErrorCode> {
-    if !context.features.enforce_quota {
-        return Ok(());
-    }
-    for exceeded in prepared.tree.check_quota(path, count, bytes) {
-        let is_refused = exceeded.hard;
-        quota_violations.push(exceeded);
-        if is_refused {
-            return Err(ErrorCode::QuotaExceeded);
-        }
-    }
-    Ok(())
-}
-
-/// Rejects writes from a session that is being closed, so that no ephemeral can outlive it.
-fn check_session(context: &PrepContext<'_>, prepared: &Database) -> Result<(), ErrorCode> {
-    if !context.is_local && !prepared.sessions.contains_key(&context.header.session) {
-        return Err(ErrorCode::SessionExpired);
-    }
-    Ok(())
 }
 
 fn find<'a>(prepared: &'a Database, path: &str) -> Result<&'a Znode, ErrorCode> {
