@@ -190,14 +190,11 @@ pub(super) enum FileKind {
 
 impl FileKind {
     pub(super) fn from_name(name: &str) -> FileKind {
-        if name == ACCEPTED_EPOCH {
-            return FileKind::AcceptedEpoch;
-        }
-        if name == CURRENT_EPOCH {
-            return FileKind::CurrentEpoch;
-        }
-        if name == DURABLE_ZXID {
-            return FileKind::Mark;
+        match name {
+            ACCEPTED_EPOCH => return FileKind::AcceptedEpoch,
+            CURRENT_EPOCH => return FileKind::CurrentEpoch,
+            DURABLE_ZXID => return FileKind::Mark,
+            _ => {}
         }
 
         let target = name.strip_suffix(TMP_SUFFIX);

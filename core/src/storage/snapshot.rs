@@ -571,30 +571,18 @@ fn write_znode(znode: &Znode, out: &mut Writer) {
 /// Decodes the fields of a znode that follow its path. The data is copied so that a small znode
 /// does not keep a whole chunk alive.
 fn read_znode(input: &mut Reader) -> Result<Znode, JuteError> {
-    let data = input.buffer()?.map(|data| Bytes::copy_from_slice(&data));
-    let acl = AclKey(input.long()?);
-    let czxid = Zxid::from_wire(input.long()?);
-    let mzxid = Zxid::from_wire(input.long()?);
-    let ctime = WallMs(input.long()?);
-    let mtime = WallMs(input.long()?);
-    let version = input.int()?;
-    let cversion = input.int()?;
-    let aversion = input.int()?;
-    let ephemeral_owner = input.long()?;
-    let pzxid = Zxid::from_wire(input.long()?);
-
     Ok(Znode {
-        data,
-        acl,
-        czxid,
-        mzxid,
-        pzxid,
-        ctime,
-        mtime,
-        version,
-        cversion,
-        aversion,
-        ephemeral_owner,
+        data: input.buffer()?.map(|data| Bytes::copy_from_slice(&data)),
+        acl: AclKey(input.long()?),
+        czxid: Zxid::from_wire(input.long()?),
+        mzxid: Zxid::from_wire(input.long()?),
+        ctime: WallMs(input.long()?),
+        mtime: WallMs(input.long()?),
+        version: input.int()?,
+        cversion: input.int()?,
+        aversion: input.int()?,
+        ephemeral_owner: input.long()?,
+        pzxid: Zxid::from_wire(input.long()?),
         children: 0,
     })
 }
