@@ -1,10 +1,8 @@
 //! The grammar of every duration on a command line: a number and an optional unit.
 
-use std::ffi::OsStr;
 use std::time::Duration;
 
-use clap::builder::{StringValueParser, TypedValueParser};
-use clap::{Arg, Command};
+use clap::builder::{StringValueParser, TypedValueParser, ValueParser};
 use zablab_core::text::pasted::to_ascii;
 use zablab_core::text::quantity;
 
@@ -137,18 +135,9 @@ impl DurationParser {
     }
 }
 
-impl TypedValueParser for DurationParser {
-    type Value = Duration;
-
-    fn parse_ref(
-        &self,
-        command: &Command,
-        arg: Option<&Arg>,
-        value: &OsStr,
-    ) -> Result<Duration, clap::Error> {
-        let parser = *self;
-        let from_text = StringValueParser::new().try_map(move |text| parser.parse(&text));
-        from_text.parse_ref(command, arg, value)
+impl From<DurationParser> for ValueParser {
+    fn from(parser: DurationParser) -> ValueParser {
+        StringValueParser::new().try_map(move |text| parser.parse(&text)).into()
     }
 }
 

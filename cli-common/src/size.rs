@@ -1,9 +1,6 @@
 //! The grammar of every size on a command line: a number and an optional unit.
 
-use std::ffi::OsStr;
-
-use clap::builder::{StringValueParser, TypedValueParser};
-use clap::{Arg, Command};
+use clap::builder::{StringValueParser, TypedValueParser, ValueParser};
 use zablab_core::text::pasted::to_ascii;
 use zablab_core::text::quantity;
 
@@ -44,18 +41,9 @@ impl SizeParser {
     }
 }
 
-impl TypedValueParser for SizeParser {
-    type Value = usize;
-
-    fn parse_ref(
-        &self,
-        command: &Command,
-        arg: Option<&Arg>,
-        value: &OsStr,
-    ) -> Result<usize, clap::Error> {
-        let parser = *self;
-        let from_text = StringValueParser::new().try_map(move |text| parser.parse(&text));
-        from_text.parse_ref(command, arg, value)
+impl From<SizeParser> for ValueParser {
+    fn from(parser: SizeParser) -> ValueParser {
+        StringValueParser::new().try_map(move |text| parser.parse(&text)).into()
     }
 }
 

@@ -188,6 +188,13 @@ pub fn open_owned(path: &Path) -> io::Result<File> {
     Ok(file)
 }
 
+/// Appends `suffix` to the last component of `path`.
+pub fn with_suffix(path: &Path, suffix: &str) -> PathBuf {
+    let mut name = path.as_os_str().to_owned();
+    name.push(suffix);
+    name.into()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

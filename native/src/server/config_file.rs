@@ -11,7 +11,6 @@ mod myid;
 pub mod proposed;
 mod shell_words;
 
-use std::ffi::OsString;
 use std::fmt::Display;
 use std::fs;
 use std::io::{self, Write};
@@ -25,7 +24,7 @@ use zablab_core::config::{
 
 pub use self::java_options::{Variable, script_variables};
 use crate::common::failure::Failure;
-use crate::common::file_system::{is_known_to_exist, may_exist};
+use crate::common::file_system::{is_known_to_exist, may_exist, with_suffix};
 use crate::common::text;
 use crate::server::net::Resolver;
 use crate::server::storage;
@@ -201,12 +200,6 @@ fn locate_dynamic_file(names: &[PathBuf], named: &str) -> PathBuf {
     }
     let mut places = names.iter().map(|name| with_suffix(name, &dynamic::suffix(version)));
     places.find(|place| is_known_to_exist(place)).unwrap_or(recorded)
-}
-
-fn with_suffix(path: &Path, suffix: &str) -> PathBuf {
-    let mut name = OsString::from(path);
-    name.push(suffix);
-    PathBuf::from(name)
 }
 
 fn read_optional(path: &Path) -> Result<Option<String>, Failure> {

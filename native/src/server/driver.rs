@@ -44,8 +44,8 @@ use self::queues::Queue;
 use self::scheduler::Scheduler;
 use self::standby::Standby;
 use crate::common::threads;
+use crate::server::admin::Reporter;
 use crate::server::admin::four_letter::{self, Dispatch};
-use crate::server::admin::{Reporter, SocketState};
 use crate::server::attach::connection::Attachment;
 use crate::server::attach::filter::Filter;
 use crate::server::attach::recorder::Recorder;
@@ -103,7 +103,7 @@ pub struct Driver {
     /// Whether all initial ports have been opened.
     is_ready: bool,
     /// Whether to print [`ANNOUNCEMENT`] once all ports are open.
-    announces: bool,
+    pub announces: bool,
     network: Network,
     reporter: Reporter,
     /// The connection to `zablab up`, if it manages this server.
@@ -192,12 +192,6 @@ impl Driver {
             silenced: FxHashMap::default(),
             exit_reason: None,
         }
-    }
-
-    /// Makes the driver print a line for the parent process once all ports are open.
-    #[must_use]
-    pub fn with_announcement(self) -> Driver {
-        Driver { announces: true, ..self }
     }
 
     /// Sets the audit log, or disables auditing if `audit` is `None`.
@@ -503,8 +497,7 @@ impl Driver {
             |slot: &ConnectionSlot| matches!(slot, ConnectionSlot::Open { is_secure: true, .. });
         let secure = self.connections.iter().filter(|(_, slot)| is_secure(slot));
         let secure = secure.map(|(conn, _)| *conn).collect();
-        let sockets = SocketState { is_listening: self.is_ready, secure };
-        self.reporter.handle_query(query, &mut self.endpoint, self.now, sockets)
+        self.reporter.handle_query(query, &mut self.endpoint, self.now, self.is_ready, secure)
     }
 
     fn request_exit(&mut self, exit_reason: ExitReason) {

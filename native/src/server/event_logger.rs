@@ -65,13 +65,13 @@ impl EventLogger {
             warn!("{reminder}");
         }
         match input {
-            Input::Tick => return self.peers.before_tick(endpoint.learners()),
+            Input::Tick => return self.peers.before_input(Some(endpoint.learners())),
             Input::Persisted { through: ticket } | Input::Reloaded { ticket, .. } => {
                 self.delays.write_completed(*ticket);
             }
             _ => {}
         }
-        self.peers.before_other_input();
+        self.peers.before_input(None);
     }
 
     /// Logs an event. `remote` is the sender of the data that caused it, if any.

@@ -157,8 +157,8 @@ fn run(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     let attachment = handshake.map(|handshake| handshake.start(inbox.clone()));
 
     let config = Arc::new(config);
-    let driver = Driver::new(endpoint, config, network, counters, (inbox, events), log);
-    let driver = if args.announce { driver.with_announcement() } else { driver };
+    let mut driver = Driver::new(endpoint, config, network, counters, (inbox, events), log);
+    driver.announces = args.announce;
     let driver = driver.with_audit_log(audit).with_attachment(attachment).with_recorder(recorder);
     run_core_thread(driver, runtime)
 }

@@ -81,7 +81,7 @@ impl<'a> RunningCommand<'a> {
     /// Gives a command that has exceeded `limit` more time, to distinguish slowness from a hang.
     /// A busy machine stretches a run, and a client may wait for a session to expire.
     pub async fn wait_longer(&mut self, limit: Duration) -> Option<ExitStatus> {
-        let session_timeout = self.live.faults().search.longest_session_timeout();
+        let session_timeout = self.live.faults().search.longest_session_timeout;
         let extension = limit + GRACE_MIN.max(2 * session_timeout);
         timeout(extension, self.child.wait()).await.ok()?.ok()
     }

@@ -39,7 +39,7 @@ pub async fn start(
     let leader = leader.ok_or_else(|| io::Error::other("the ensemble has no leader"))?;
     let follower = if leader == 1 { 2 } else { 1 };
     if let Some(place) = lagging {
-        live.faults().search.reserve_follower(follower, place);
+        live.faults().search.reserved_follower = Some((follower, place));
     }
 
     let sessions = AtomicUsize::new(0);
@@ -86,7 +86,7 @@ impl Router {
     fn choose(&self, session: SessionId) -> u16 {
         let is_lagging = self.lagging.is_some_and(|place| match session {
             SessionId(0) => self.sessions.fetch_add(1, Ordering::Relaxed) == place,
-            SessionId(id) => self.live.faults().search.opened().get(place) == Some(&id),
+            SessionId(id) => self.live.faults().search.opened.get(place) == Some(&id),
         });
         if is_lagging { self.follower } else { self.leader }
     }

@@ -64,7 +64,7 @@ impl Run {
         // The command may add rules and inject an outage of its own, which do not count here.
         let unfired =
             faults.rules.unfired().into_iter().find(|(rule, _)| scenario.rules.contains(rule));
-        let outage = match faults.outages.started() {
+        let outage = match faults.outages.started {
             Some(crashed) if scenario.has(|fault| *fault == Fault::Outage) => Some(Outage {
                 downtime: faults.outages.downtime(),
                 end: crashed.elapsed(),
@@ -84,7 +84,7 @@ impl Run {
             duration_with_start: log.elapsed(),
             history,
             ephemerals: Vec::new(),
-            opened: faults.search.opened().to_vec(),
+            opened: faults.search.opened.to_vec(),
             log,
             sessions: faults.sessions.ids().to_vec(),
             recording_problem: None,

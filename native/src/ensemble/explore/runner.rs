@@ -239,7 +239,7 @@ impl Runner<'_> {
         let mut faults = live.faults();
         faults.log = Some(TrafficLog::default());
         faults.sessions.add_exempt(self.args.exempt.iter().copied());
-        faults.outages.set_control_delay(setup.control_delay);
+        faults.outages.control_delay = setup.control_delay;
         faults.containers.are_removed = scenario.removes_containers;
         faults.activity.idle_time = setup.timing.idle_time;
 
@@ -299,12 +299,7 @@ impl Runner<'_> {
 /// Fails if they are not, because the command would then reach another program.
 pub fn check_ports(args: &ExploreArgs) -> Result<(), Failure> {
     let Some(first) = args.connect.client_port else { return Ok(()) };
-    let Some(last) = first.checked_add(args.servers - 1) else {
-        let message = format!("client port {first} is too high: a port would exceed 65535");
-        return Err(Failure::config(message));
-    };
-
-    for port in first..=last {
+    for port in layout::client_ports(first, args.servers)? {
         if let Err(error) = ports::require_free(port) {
             return Err(cannot_explore(format!("cannot listen on {HOST}:{port}: {error}")));
         }

@@ -92,7 +92,7 @@ async fn serve(socket: TcpStream, token: &Token, live: &Arc<Live>) -> io::Result
         return Err(io::ErrorKind::PermissionDenied.into());
     }
 
-    let restart = live.faults().outages.restart();
+    let restart = live.faults().outages.restart;
     if let Some(restart) = restart {
         sleep_until(restart).await;
     }

@@ -19,26 +19,18 @@ use super::{Live, ServerSpec, client_faults, wait};
 /// restart, and for each `wait` request. The response is 504.
 pub const ACTION_TIMEOUT: Duration = Duration::from_secs(25);
 
-/// The result of an action.
-#[derive(Debug)]
-pub struct Outcome {
-    /// The action with server ids in place of names like `leader`.
-    pub action: Action,
-    /// What happened, in English.
-    pub message: String,
-}
-
-/// Executes an action.
+/// Executes an action. Returns it with server ids in place of names like `leader`, and what
+/// happened, in English.
 ///
 /// # Errors
 /// Fails if the action names an unknown server, is not possible now, or times out.
-pub async fn execute(live: &Arc<Live>, action: Action) -> Result<Outcome, ApiError> {
+pub async fn execute(live: &Arc<Live>, action: Action) -> Result<(Action, String), ApiError> {
     let deadline = Instant::now() + ACTION_TIMEOUT;
     // `wait` changes nothing, and may depend on another client's action.
     let _lock = if action == Action::Wait { None } else { Some(live.action_lock.lock().await) };
     let ensemble = Ensemble { live, servers: live.supervisor.observe_all().await };
 
-    let (action, message) = match action {
+    Ok(match action {
         Action::Process(action, servers) => ensemble.control(action, &servers, deadline).await?,
         Action::Partition(links) => ensemble.partition(&links).await?,
         Action::Isolate(servers) => {
@@ -51,8 +43,7 @@ pub async fn execute(live: &Arc<Live>, action: Action) -> Result<Outcome, ApiErr
         Action::Heal(None) => ensemble.heal_all(deadline).await?,
         Action::Wait => (action, wait::wait(live, deadline).await?),
         Action::Client(fault) => client_faults::execute::execute(live, fault, deadline).await?,
-    };
-    Ok(Outcome { action, message })
+    })
 }
 
 /// Blocks a link on behalf of a rule.

@@ -12,7 +12,6 @@ use serde_json::json;
 
 use super::action::Action;
 use super::api::{ApiError, ApiRequest, json_response, stream_response};
-use super::execute::Outcome;
 use super::{Live, auth, execute, gateway, recording, status, test_scope};
 
 /// The path prefix of all control routes.
@@ -70,7 +69,7 @@ async fn route(live: &Arc<Live>, request: &ApiRequest) -> Result<Response, ApiEr
             let text = request.json::<ActionRequest>()?.action;
             let action = Action::parse(&text).map_err(ApiError::invalid_action)?;
             let started = SystemTime::now();
-            let Outcome { action, message } = execute::execute(live, action).await?;
+            let (action, message) = execute::execute(live, action).await?;
             test_scope::on_action(live, &action, started).await;
             Ok(json_response(&json!({ "action": action.to_string(), "message": message })))
         }
@@ -84,7 +83,7 @@ async fn route(live: &Arc<Live>, request: &ApiRequest) -> Result<Response, ApiEr
         }
         (&Method::POST, route) if route.starts_with(gateway::PREFIX) => {
             let operation = &route[gateway::PREFIX.len()..];
-            Ok(json_response(&live.gateway.handle(operation, &request.body).await?))
+            Ok(json_response(&live.gateway.handle(operation, request).await?))
         }
         (method, _) => {
             let message = format!("unknown route: {method} {path}");

@@ -239,7 +239,7 @@ impl Live {
     /// Called before a valid action takes effect, with server ids in place of names like `leader`.
     fn on_action(&self, action: &Action) {
         tracing::debug!("action: {action}");
-        self.record_action(action);
+        self.record_line(action.to_string());
     }
 
     /// Called when a server process has attached.

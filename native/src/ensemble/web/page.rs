@@ -17,7 +17,7 @@ use axum::http::{HeaderMap, HeaderValue, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use flate2::read::GzDecoder;
 
-use crate::common::file_system::require_dir;
+use crate::common::file_system::{require_dir, with_suffix};
 use crate::common::secret_files::is_private_name;
 
 /// The web UI's content security policy, extended with a `frame-ancestors` directive.
@@ -150,12 +150,6 @@ fn accepts_encoding(client: &HeaderMap, coding: &str) -> bool {
         let weight = weight.trim().strip_prefix("q=").and_then(|weight| weight.parse().ok());
         name.trim().eq_ignore_ascii_case(coding) && weight.is_none_or(|weight: f32| weight > 0.0)
     })
-}
-
-fn with_suffix(name: &Path, suffix: &str) -> PathBuf {
-    let mut name = name.as_os_str().to_owned();
-    name.push(suffix);
-    name.into()
 }
 
 /// Adds the security headers that every response of this server carries.
@@ -371,16 +365,6 @@ mod tests {
             for url in [format!("/page/{name}"), format!("/page/{name}/."), format!("/to-{name}")] {
                 assert_eq!(get(&page, &url).await.0, 404, "{url}");
             }
-        }
-    }
-
-    #[test]
-    fn no_url_leads_out_of_the_page() {
-        assert_eq!(file_name("/"), Some("index.html".into()));
-        assert_eq!(file_name("/a/b.js"), Some("a/b.js".into()));
-        assert_eq!(file_name("//etc/passwd"), Some("etc/passwd".into()));
-        for url in ["/../secret", "/a/../../secret", "/%2e%2e/secret"] {
-            assert_eq!(file_name(url), None, "{url}");
         }
     }
 

@@ -119,35 +119,29 @@ pub fn resolve_command(word: [u8; 4], whitelist: &Whitelist) -> Dispatch {
 /// Renders the output of a command. `requester` is the address of the connection that sent it,
 /// which is listed as a client.
 pub fn render(word: FourLetterCommand, status: &Status, requester: &str) -> String {
-    match word {
-        FourLetterCommand::Isro => status.view.isro().into(),
-        FourLetterCommand::Envi => write_to_string(write_environment),
-        FourLetterCommand::Gtmk | FourLetterCommand::Stmk => status.trace_mask.to_string(),
-        _ if !status.is_serving() => format!("{NOT_SERVING}\n"),
-        FourLetterCommand::Srvr => write_to_string(|text| write_server_stats(text, status, None)),
-        FourLetterCommand::Stat => {
-            write_to_string(|text| write_server_stats(text, status, Some(requester)))
-        }
-        FourLetterCommand::Mntr => write_to_string(|text| write_metrics(text, status)),
-        FourLetterCommand::Conf => write_to_string(|text| write_configuration(text, status)),
-        FourLetterCommand::Cons => {
-            write_to_string(|text| lists::connections(text, status, requester))
-        }
-        FourLetterCommand::Dump => write_to_string(|text| lists::dump(text, status)),
-        FourLetterCommand::Wchs => write_to_string(|text| lists::watch_summary(text, status)),
-        FourLetterCommand::Wchc => write_to_string(|text| lists::watches_by_session(text, status)),
-        FourLetterCommand::Wchp => write_to_string(|text| lists::watches_by_path(text, status)),
-        FourLetterCommand::Dirs => write_to_string(|text| write_directory_sizes(text, status)),
-        FourLetterCommand::Hash => write_to_string(|text| digests(text, status)),
-        FourLetterCommand::Crst => "Connection stats reset.\n".into(),
-        FourLetterCommand::Srst => "Server stats reset.\n".into(),
-    }
-}
-
-fn write_to_string(write: impl FnOnce(&mut String) -> fmt::Result) -> String {
-    let mut text = String::new();
-    write(&mut text).expect("writing to a String cannot fail");
-    text
+    let mut output = String::new();
+    let text = &mut output;
+    let written = match word {
+        FourLetterCommand::Isro => text.write_str(status.view.isro()),
+        FourLetterCommand::Envi => write_environment(text),
+        FourLetterCommand::Gtmk | FourLetterCommand::Stmk => write!(text, "{}", status.trace_mask),
+        _ if !status.is_serving() => writeln!(text, "{NOT_SERVING}"),
+        FourLetterCommand::Srvr => write_server_stats(text, status, None),
+        FourLetterCommand::Stat => write_server_stats(text, status, Some(requester)),
+        FourLetterCommand::Mntr => write_metrics(text, status),
+        FourLetterCommand::Conf => write_configuration(text, status),
+        FourLetterCommand::Cons => lists::connections(text, status, requester),
+        FourLetterCommand::Dump => lists::dump(text, status),
+        FourLetterCommand::Wchs => lists::watch_summary(text, status),
+        FourLetterCommand::Wchc => lists::watches_by_session(text, status),
+        FourLetterCommand::Wchp => lists::watches_by_path(text, status),
+        FourLetterCommand::Dirs => write_directory_sizes(text, status),
+        FourLetterCommand::Hash => digests(text, status),
+        FourLetterCommand::Crst => writeln!(text, "Connection stats reset."),
+        FourLetterCommand::Srst => writeln!(text, "Server stats reset."),
+    };
+    written.expect("writing to a String cannot fail");
+    output
 }
 
 fn write_server_stats(text: &mut String, status: &Status, stat_for: Option<&str>) -> fmt::Result {

@@ -15,4 +15,4 @@ mod prometheus;
 mod reporter;
 pub mod web;
 
-pub(super) use reporter::{Reporter, SocketState};
+pub(super) use reporter::Reporter;

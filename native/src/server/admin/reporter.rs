@@ -29,15 +29,6 @@ pub struct Reporter {
     trace_mask: i64,
 }
 
-/// Socket state that is known to the driver but not to the core.
-#[derive(Debug)]
-pub struct SocketState {
-    /// Whether the initial ports have been opened.
-    pub is_listening: bool,
-    /// The connections that use TLS.
-    pub secure: BTreeSet<ConnId>,
-}
-
 impl Reporter {
     /// Creates a reporter for a server that has not started yet.
     pub fn new(config: Arc<ServerConfig>, counters: Arc<Counters>) -> Reporter {
@@ -69,13 +60,15 @@ impl Reporter {
         self.counters.reset_server_stats();
     }
 
-    /// Executes a status query and returns the resulting status.
+    /// Executes a status query. Only the driver knows whether the initial ports are open, and which
+    /// connections use TLS.
     pub fn handle_query(
         &mut self,
         query: StatusQuery,
         endpoint: &mut Endpoint,
         now: Now,
-        sockets: SocketState,
+        is_listening: bool,
+        secure: BTreeSet<ConnId>,
     ) -> Status {
         let mut details = Details::default();
         match query {
@@ -117,8 +110,8 @@ impl Reporter {
             leader_uptime_ms,
             wall_time: now.wall,
             trace_mask: self.trace_mask,
-            is_listening: sockets.is_listening,
-            secure: sockets.secure,
+            is_listening,
+            secure,
             details,
         }
     }

@@ -109,9 +109,10 @@ pub(crate) enum DelayedMessage {
     Notification,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 enum State {
     /// The connect request is incomplete.
+    #[default]
     Connecting,
     /// Requests are compared with the rules.
     Matching,
@@ -128,7 +129,7 @@ enum State {
 }
 
 /// The filter of one client connection.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct Filter {
     buffer: FrameBuffer,
     state: State,
@@ -151,18 +152,7 @@ pub struct Filter {
 impl Filter {
     /// Creates the filter for a new connection.
     pub fn new(frame_max: usize) -> Filter {
-        Filter {
-            buffer: FrameBuffer::default(),
-            state: State::Connecting,
-            frame_max,
-            session: None,
-            timeout_ms: 0,
-            is_connected: false,
-            is_new_session: false,
-            has_announced: false,
-            decoder: TrafficDecoder::default(),
-            delayed: DelayedOutput::default(),
-        }
+        Filter { frame_max, ..Filter::default() }
     }
 
     /// Returns the client's session, once it is known.

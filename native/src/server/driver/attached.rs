@@ -25,58 +25,47 @@ impl Driver {
             Err(error) => return warn!("invalid command from zablab up: {error}"),
         };
 
-        let reply = match command {
-            Command::Report => Reply::Report(Box::new(Report::new(&self.endpoint, self.is_ready))),
+        let reply = self.execute_command(command);
+        self.notify(Notice::Reply { id, reply });
+    }
+
+    fn execute_command(&mut self, command: Command) -> Reply {
+        match command {
+            Command::Report => {
+                return Reply::Report(Box::new(Report::new(&self.endpoint, self.is_ready)));
+            }
+            Command::ListEphemerals => {
+                let znodes = self.endpoint.database().tree.ephemerals().take(ITEMS_MAX);
+                let znodes = znodes.map(|(owner, path)| (owner.0, path.to_string()));
+                return Reply::Ephemerals(znodes.collect());
+            }
+            Command::ListContainers => return Reply::Containers(self.list_containers()),
+            Command::FindSession(selector) => {
+                let server = self.attachment.as_ref().map_or(0, |attachment| attachment.server);
+                return Reply::Session(selector.look_up(server, &self.endpoint));
+            }
             Command::Block(blocked) => {
                 if let Some(attachment) = &self.attachment {
                     attachment.set_blocked(blocked);
                 }
-                Reply::Done
             }
-            Command::SetPolicy(policy) => {
-                self.set_policy(policy);
-                Reply::Done
-            }
+            Command::SetPolicy(policy) => self.set_policy(policy),
             Command::KeepAlive { conn } => {
                 self.with_filter(ConnId(conn), |filter, _| filter.keep_alive());
-                Reply::Done
             }
-            Command::Close { conn } => {
-                self.close_client(ConnId(conn));
-                Reply::Done
-            }
+            Command::Close { conn } => self.close_client(ConnId(conn)),
             Command::Decide { conn, loss } => {
                 self.with_filter(ConnId(conn), |filter, policy| filter.decide(loss, policy));
-                Reply::Done
             }
             Command::DelayOutput { conn, start } => {
                 if let Some((filter, _)) = self.filter(ConnId(conn)) {
                     filter.delay_output(start);
                 }
-                Reply::Done
             }
-            Command::ReleaseOutput { conn } => {
-                self.release_output(ConnId(conn));
-                Reply::Done
-            }
-            Command::ListEphemerals => {
-                let znodes = self.endpoint.database().tree.ephemerals().take(ITEMS_MAX);
-                Reply::Ephemerals(znodes.map(|(owner, path)| (owner.0, path.to_string())).collect())
-            }
-            Command::ListContainers => Reply::Containers(self.list_containers()),
-            Command::FindSession(selector) => {
-                let server = self.attachment.as_ref().map_or(0, |attachment| attachment.server);
-                Reply::Session(selector.look_up(server, &self.endpoint))
-            }
-            Command::Disconnect { session } => {
-                self.disconnect_session(SessionId(session));
-                Reply::Done
-            }
-        };
-
-        if let Some(attachment) = &self.attachment {
-            attachment.send(Notice::Reply { id, reply });
+            Command::ReleaseOutput { conn } => self.release_output(ConnId(conn)),
+            Command::Disconnect { session } => self.disconnect_session(SessionId(session)),
         }
+        Reply::Done
     }
 
     fn list_containers(&self) -> Vec<(String, bool)> {

@@ -108,7 +108,7 @@ impl Driver {
         Some((filter, self.attachment.as_ref().map_or(&NO_FAULTS, |attachment| &attachment.policy)))
     }
 
-    fn notify(&self, notice: Notice) {
+    pub(super) fn notify(&self, notice: Notice) {
         if let Some(attachment) = &self.attachment {
             attachment.send(notice);
         }

@@ -19,8 +19,8 @@ impl Driver {
     pub(super) fn connect(&mut self, conn: ConnId, port: PortKind, addr: HostPort) {
         let gate = self.gate(addr.port);
         let advertised = self.endpoint.advertised_with(&addr);
-        let dialer = self.network.dialer(port, addr, advertised, self.endpoint.membership());
-        let dialer = dialer.with_observer(self.recorder.bind_observer(conn));
+        let mut dialer = self.network.dialer(port, addr, advertised, self.endpoint.membership());
+        dialer.observer = self.recorder.bind_observer(conn);
         let dial = dialer.run(conn, self.inbox.clone());
 
         let inbox = self.inbox.clone();

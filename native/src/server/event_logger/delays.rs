@@ -15,7 +15,7 @@ const THRESHOLD_MS: u64 = 1000;
 const WARNING_INTERVAL_MAX_MS: u64 = 10_000;
 
 /// The recent pauses and the pending writes of this server.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct OwnDelays {
     log_dir: String,
     threshold_ms: u64,
@@ -45,12 +45,7 @@ impl OwnDelays {
             log_dir,
             threshold_ms,
             harmful_pause_ms: sync_limit_ms / 2,
-            last_run: MonoTime(0),
-            next_check: MonoTime(0),
-            pause: None,
-            pending: VecDeque::new(),
-            next_warning: MonoTime(0),
-            overload: (MonoTime(0), Duration::ZERO),
+            ..OwnDelays::default()
         }
     }
 

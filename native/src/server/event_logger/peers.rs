@@ -24,15 +24,9 @@ pub struct PeerContext {
 }
 
 impl PeerContext {
-    /// Records the learners that the coming tick may time out.
-    pub fn before_tick(&mut self, learners: Vec<LearnerView>) {
-        self.learners = Some(learners);
-        self.packet_zxid = None;
-    }
-
-    /// Forgets the facts about the previous input.
-    pub fn before_other_input(&mut self) {
-        self.learners = None;
+    /// Forgets the previous input. Before a tick, `learners` are those that it may time out.
+    pub fn before_input(&mut self, learners: Option<Vec<LearnerView>>) {
+        self.learners = learners;
         self.packet_zxid = None;
     }
 

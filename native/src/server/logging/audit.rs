@@ -56,8 +56,8 @@ impl AuditLog {
         let path = AuditLog::path(log_dir);
         let file = storage::create_dirs(log_dir).and_then(|()| LogFile::open(&path));
         let zone = TimeZone::system();
-        let queue = file.and_then(|file| {
-            let mut file = file.with_max_rotated_files(MAX_ROTATED_FILES);
+        let queue = file.and_then(|mut file| {
+            file.max_rotated_files = MAX_ROTATED_FILES;
             let zone = zone.clone();
             LineQueue::start("audit", QUEUE_BYTES_MAX, move |it| write_entry(&mut file, &zone, it))
         });

@@ -7,6 +7,7 @@ use std::fs::{self, File, OpenOptions};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
+use crate::common::file_system::with_suffix;
 use crate::server::storage;
 
 /// The size in bytes at which a log file is rotated.
@@ -25,7 +26,7 @@ pub struct LogFile {
     /// The last known length of the file.
     length: u64,
     length_max: u64,
-    max_rotated_files: u32,
+    pub max_rotated_files: u32,
 }
 
 impl LogFile {
@@ -34,25 +35,14 @@ impl LogFile {
     /// # Errors
     /// Fails if the file cannot be opened for writing.
     pub fn open(path: &Path) -> io::Result<LogFile> {
-        LogFile::with_max_length(path, LENGTH_MAX)
-    }
-
-    fn with_max_length(path: &Path, length_max: u64) -> io::Result<LogFile> {
         let file = open_for_append(path)?;
-        let length = file.metadata()?.len();
         Ok(LogFile {
             path: path.to_owned(),
+            length: file.metadata()?.len(),
             file,
-            length,
-            length_max,
+            length_max: LENGTH_MAX,
             max_rotated_files: MAX_ROTATED_FILES,
         })
-    }
-
-    /// Sets the number of rotated files to keep.
-    #[must_use]
-    pub fn with_max_rotated_files(self, max_rotated_files: u32) -> LogFile {
-        LogFile { max_rotated_files, ..self }
     }
 
     /// Renames the active file to `NAME.1`, `NAME.1` to `NAME.2` and so on, discarding the oldest,
@@ -67,9 +57,7 @@ impl LogFile {
     }
 
     fn rotated_path(&self, number: u32) -> PathBuf {
-        let mut path = self.path.clone().into_os_string();
-        path.push(format!(".{number}"));
-        PathBuf::from(path)
+        with_suffix(&self.path, &format!(".{number}"))
     }
 }
 
@@ -117,6 +105,10 @@ mod tests {
     use super::*;
     use crate::common::testing::TempDir;
 
+    fn open_small(path: &Path) -> LogFile {
+        LogFile { length_max: 20, ..LogFile::open(path).expect("log IO failed") }
+    }
+
     fn read(path: &Path) -> String {
         fs::read_to_string(path).unwrap_or_default()
     }
@@ -126,7 +118,7 @@ mod tests {
         let dir = TempDir::new();
         let path = dir.path().join("a.log");
         fs::write(&path, "before\n").expect("write failed");
-        let mut log = LogFile::with_max_length(&path, 20).expect("log IO failed");
+        let mut log = open_small(&path);
         for number in 10..=40 {
             let line = format!("line {number}\n");
             log.write_all(line.as_bytes()).expect("log IO failed");
@@ -142,7 +134,7 @@ mod tests {
     fn does_not_rotate_after_external_truncation() {
         let dir = TempDir::new();
         let path = dir.path().join("a.log");
-        let mut log = LogFile::with_max_length(&path, 20).expect("log IO failed");
+        let mut log = open_small(&path);
         log.write_all(b"0123456789abcdef").expect("log IO failed");
         File::options().write(true).open(&path).and_then(|file| file.set_len(0)).expect("a file");
         log.write_all(b"0123456789").expect("log IO failed");
@@ -154,7 +146,7 @@ mod tests {
     fn truncates_when_rotation_fails() {
         let dir = TempDir::new();
         let path = dir.path().join("a.log");
-        let mut log = LogFile::with_max_length(&path, 20).expect("log IO failed");
+        let mut log = open_small(&path);
         for folder in [log.rotated_path(2), log.rotated_path(3)] {
             fs::create_dir(&folder).expect("mkdir failed");
             fs::write(folder.join("x"), "").expect("write failed");

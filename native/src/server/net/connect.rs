@@ -1,9 +1,9 @@
 //! Opens a TCP connection to one host, whose name may have several addresses.
 
+use std::io;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::sync::Arc;
 use std::time::Duration;
-use std::{fmt, io};
 
 use tokio::net::{TcpSocket, TcpStream};
 use tokio::task::JoinSet;
@@ -30,14 +30,7 @@ pub type Opened = (TcpStream, SocketAddr);
 #[derive(Clone)]
 pub struct BindObserver(pub Arc<dyn Fn(u16, u16) + Send + Sync>);
 
-impl fmt::Debug for BindObserver {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("BindObserver")
-    }
-}
-
 /// An attempt to connect to one configured address of another server.
-#[derive(Debug)]
 pub(super) struct Attempt {
     pub(super) addr: HostPort,
     pub(super) port: PortKind,

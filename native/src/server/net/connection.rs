@@ -24,7 +24,7 @@ use super::outbox::Outbox;
 use super::read_ahead::{ReadAhead, ReadAheadTotal};
 use super::reader::{Reader, permit_expired};
 use super::stream::HandshakeData;
-use super::writer::{Progress, SnapshotEncoder, WriteItem, Writer};
+use super::writer::{Progress, WriteItem, Writer};
 use super::{FLUSH_TIMEOUT, PEER_IDLE_TIMEOUT, Stream};
 use crate::server::counters::Counters;
 use crate::server::inbox::Inbox;
@@ -95,7 +95,8 @@ impl Connection {
         remote: SocketAddr,
     ) -> Connection {
         let ConnectionContext { inbox, counters, idle_timeout, read_ahead } = context;
-        let HandshakeData { received, sent_initial_message } = stream.take_handshake_data();
+        let HandshakeData { received, sent_initial_message } =
+            std::mem::take(&mut stream.handshake_data);
         let stream = Arc::new(stream);
         let progress = Arc::new(Progress::default());
         let (reading, may_read) = watch::channel(true);
@@ -154,7 +155,7 @@ impl Connection {
     /// front of the queue.
     pub fn send_snapshot(&mut self, make: impl FnOnce(mpsc::Sender<Bytes>) + Send + 'static) {
         self.enqueue_pending();
-        self.enqueue_to_writer(WriteItem::Snapshot(SnapshotEncoder(Box::new(make))));
+        self.enqueue_to_writer(WriteItem::Snapshot(Box::new(make)));
     }
 
     /// Writes as much queued data as possible without blocking. At most `limit` bytes may remain.

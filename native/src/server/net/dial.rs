@@ -20,7 +20,6 @@ use super::{Connector, HANDSHAKE_TIMEOUT, Resolver, Stream, handshake_timed_out,
 use crate::server::inbox::{Event, Inbox};
 
 /// The parameters of an outgoing connection.
-#[derive(Debug)]
 pub struct Dialer {
     pub(super) port: PortKind,
     /// The id of the target server, for the log.
@@ -36,16 +35,10 @@ pub struct Dialer {
     pub(super) login: Option<Login>,
     /// The core's first message on this port, which must be sent before SASL authentication.
     pub(super) initial_message: Option<InitialMessage>,
-    pub(super) observer: Option<BindObserver>,
+    pub observer: Option<BindObserver>,
 }
 
 impl Dialer {
-    /// Sets the observer of the connection attempts.
-    #[must_use]
-    pub fn with_observer(self, observer: Option<BindObserver>) -> Dialer {
-        Dialer { observer, ..self }
-    }
-
     /// Opens the connection and reports [`Event::Connected`] or [`Input::ConnDown`] to the core
     /// thread.
     pub async fn run(self, conn: ConnId, inbox: Inbox) {

@@ -37,7 +37,7 @@ pub struct ConnectionLimiter {
 }
 
 /// The connection slots of either the client ports or the server-to-server ports.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 struct Pool {
     capacity: usize,
     known: usize,
@@ -69,7 +69,7 @@ pub struct Permit {
     eviction: Arc<Notify>,
     is_identified: AtomicBool,
     /// The permit for a port that has its own connection limit.
-    port_permit: Option<OwnedSemaphorePermit>,
+    pub(super) port_permit: Option<OwnedSemaphorePermit>,
 }
 
 impl ConnectionLimiter {
@@ -98,16 +98,8 @@ impl ConnectionLimiter {
     pub fn admit(self: &Arc<Self>, port: PortKind, address: IpAddr) -> Option<Permit> {
         let (id, eviction) = self.pool(port).admit(address, Instant::now())?;
         let limiter = Arc::clone(self);
-        let is_known = AtomicBool::new(false);
-        Some(Permit {
-            limiter,
-            port,
-            address,
-            id,
-            eviction,
-            is_identified: is_known,
-            port_permit: None,
-        })
+        let is_identified = AtomicBool::new(false);
+        Some(Permit { limiter, port, address, id, eviction, is_identified, port_permit: None })
     }
 
     fn pool(&self, port: PortKind) -> MutexGuard<'_, Pool> {
@@ -124,17 +116,7 @@ impl Pool {
     fn new(descriptors: usize) -> Pool {
         let evicted_max = (descriptors / 8).clamp(1, EVICTED_MAX);
         let capacity = descriptors.saturating_sub(evicted_max);
-        let unknown = HashMap::new();
-        Pool {
-            capacity,
-            known: 0,
-            unknown,
-            unknown_count: 0,
-            last_id: 0,
-            evicted: 0,
-            evicted_max,
-            favors_new_addresses: false,
-        }
+        Pool { capacity, evicted_max, ..Pool::default() }
     }
 
     fn can_evict(&self) -> bool {
@@ -192,12 +174,6 @@ impl Pool {
 }
 
 impl Permit {
-    /// Attaches a per-port permit, which is released together with this one.
-    pub fn with_port_permit(mut self, port_permit: Option<OwnedSemaphorePermit>) -> Permit {
-        self.port_permit = port_permit;
-        self
-    }
-
     /// Marks the connection as identified, which exempts it from eviction.
     pub fn mark_identified(&self) {
         let mut pool = self.limiter.pool(self.port);

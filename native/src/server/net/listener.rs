@@ -160,7 +160,9 @@ impl Listener {
         let permit = self.limit.clone().map(acquire).transpose()?;
         let place = self.limiter.admit(self.port, remote.ip());
         let full = || io::Error::other("out of file descriptors (see ulimit -n)");
-        Ok(place.ok_or_else(full)?.with_port_permit(permit))
+        let mut place = place.ok_or_else(full)?;
+        place.port_permit = permit;
+        Ok(place)
     }
 
     /// Passes a connection to the core after the handshakes that this port requires.

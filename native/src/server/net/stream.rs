@@ -32,7 +32,8 @@ pub struct Stream {
     tls: Option<Box<TlsState>>,
     /// The permit of an incoming connection, released after the socket is closed.
     permit: Option<Permit>,
-    handshake_data: HandshakeData,
+    /// The data exchanged during the SASL handshake.
+    pub(super) handshake_data: HandshakeData,
     /// Stalls the stream during a partition.
     /// Set only on connections that a server of `zablab up` opens to another server.
     gated: Option<Box<GatedSocket>>,
@@ -130,11 +131,6 @@ impl Stream {
     /// Attaches the data exchanged during the SASL handshake.
     pub fn with_handshake_data(self, handshake_data: HandshakeData) -> Stream {
         Stream { handshake_data, ..self }
-    }
-
-    /// Takes the data exchanged during the SASL handshake.
-    pub fn take_handshake_data(&mut self) -> HandshakeData {
-        std::mem::take(&mut self.handshake_data)
     }
 
     /// Returns the connection's permit, or `None` for an outgoing connection.

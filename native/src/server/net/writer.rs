@@ -22,7 +22,6 @@ const SNAPSHOT_QUEUE_CAPACITY: usize = 16;
 const SNAPSHOT_PROGRESS_INTERVAL: usize = 1 << 20;
 
 /// A unit of work for the writer task.
-#[derive(Debug)]
 pub enum WriteItem {
     Buffers(VecDeque<Bytes>),
     /// A snapshot, serialized in chunks off the core thread when it is sent, because it can be as
@@ -31,13 +30,7 @@ pub enum WriteItem {
     Close,
 }
 
-pub struct SnapshotEncoder(pub Box<dyn FnOnce(mpsc::Sender<Bytes>) + Send>);
-
-impl std::fmt::Debug for SnapshotEncoder {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("SnapshotEncoder")
-    }
-}
+pub type SnapshotEncoder = Box<dyn FnOnce(mpsc::Sender<Bytes>) + Send>;
 
 /// A connection's write progress, updated by the writer task while it is busy and otherwise by the
 /// driver.
@@ -90,7 +83,7 @@ impl Writer {
         Ok(())
     }
 
-    async fn write_snapshot(&self, SnapshotEncoder(make): SnapshotEncoder) -> io::Result<()> {
+    async fn write_snapshot(&self, make: SnapshotEncoder) -> io::Result<()> {
         let sent = |whole| Event::Input(Input::SnapshotSent { conn: self.conn, whole });
         let (pieces, mut made) = mpsc::channel(SNAPSHOT_QUEUE_CAPACITY);
         let making = tokio::task::spawn_blocking(move || make(pieces));

@@ -27,8 +27,7 @@ use super::direct::DirectAppender;
 use super::files_lock::FilesLock;
 use super::owner::{create_dirs, create_new};
 use super::{SYNC_WARN_THRESHOLD, create_with_same_permissions};
-use crate::common::file_system::may_exist;
-use crate::common::file_system::sync_dir;
+use crate::common::file_system::{may_exist, sync_dir, with_suffix};
 use crate::common::version::VERSION_DIR;
 
 /// The lock file in `dataDir` used by [`Disk::lock_files`].
@@ -392,10 +391,7 @@ impl Disk {
 
     /// Maps the core's name for a configuration file, `zoo.cfg` plus a suffix, to its real path.
     fn config_path(&self, name: &str) -> PathBuf {
-        let suffix = name.strip_prefix(STATIC_FILE).unwrap_or(name);
-        let mut path = self.config.clone().into_os_string();
-        path.push(suffix);
-        PathBuf::from(path)
+        with_suffix(&self.config, name.strip_prefix(STATIC_FILE).unwrap_or(name))
     }
 
     /// Returns the path of a directory.

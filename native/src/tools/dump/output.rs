@@ -15,7 +15,8 @@ pub struct Output {
     /// command early.
     must_complete: bool,
     fails: bool,
-    allows_corruption: bool,
+    /// Whether corruption is no failure, as during a repair.
+    pub allows_corruption: bool,
 }
 
 impl Output {
@@ -81,16 +82,6 @@ impl Output {
         };
         let written = writeln!(io::stderr(), "{}", escape(&line));
         self.check_write(written)
-    }
-
-    /// Stops treating corruption as a failure, for use during a repair.
-    pub fn allow_corruption(&mut self) {
-        self.allows_corruption = true;
-    }
-
-    /// Treats corruption as a failure again.
-    pub fn deny_corruption(&mut self) {
-        self.allows_corruption = false;
     }
 
     /// Marks the command as failed.

@@ -43,7 +43,7 @@ pub fn repair_dir(
     keep_changed: bool,
     output: &mut Output,
 ) -> Result<(), Failure> {
-    output.allow_corruption();
+    output.allows_corruption = true;
     let copy = validate_destination(destination, &[&dir.data, &dir.logs])?;
     let copy = DataDir { data: copy.clone(), logs: copy, config: None, ..dir.clone() };
 
@@ -84,7 +84,7 @@ pub fn repair_dir(
         copy_file(&myid, &copy.data.join("myid"))?;
     }
 
-    output.deny_corruption();
+    output.allows_corruption = false;
     check_startup(&copy, output)
 }
 
@@ -120,7 +120,7 @@ pub fn repair_file(
         return Err(Failure::config(format!("{file}: {why}")));
     }
 
-    output.allow_corruption();
+    output.allows_corruption = true;
     let source = disk.path(file);
     let copy = validate_destination(destination, &[source.parent().unwrap_or(Path::new("."))])?;
     create_dir_with_same_owner(&copy, &source.with_file_name("."))?;

@@ -5,8 +5,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use clap::Args;
+use zablab_core::client::ConnectString;
 
 use super::ShellOptions;
+use super::connection::SessionOptions;
 use crate::common::default_servers::default_servers;
 use crate::common::session_timeout;
 use crate::server::config_file;
@@ -91,16 +93,16 @@ impl ClientArgs {
             (None, None) => None,
         };
 
-        Ok(ShellOptions {
-            server: self.server.map_or_else(default_servers, Ok)?,
+        let server = self.server.map_or_else(default_servers, Ok)?;
+        let session = SessionOptions {
+            hosts: ConnectString::parse(&server).map_err(|error| error.to_string())?,
             timeout_ms: session_timeout::to_millis(self.timeout).unsigned_abs(),
             read_only: self.read_only,
             wait_for_connection: self.wait_for_connection,
-            json: self.json,
             tls: connector.map(Arc::new),
             login: security.login.map(Arc::new),
-            words: self.command,
-        })
+        };
+        Ok(ShellOptions { server, session, json: self.json, words: self.command })
     }
 
     /// Parses and removes the single-dash `zkCli.sh` options at the start of the command.

@@ -1,6 +1,5 @@
 //! Connects Tab completion to the line editor and the session.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use rustyline::completion::Completer;
@@ -50,7 +49,7 @@ impl Completer for Completion {
 
 impl Completion {
     fn complete_path(&self, path: &PathPrefix) -> Vec<String> {
-        let connection = Arc::clone(&self.current.read());
+        let connection = self.current.get();
         if !connection.is_connected() {
             return Vec::new();
         }

@@ -34,14 +34,8 @@ pub struct Console {
 impl Console {
     /// Creates a console with printing of watch events enabled.
     pub fn new(json: bool, prints_states: bool, is_terminal: bool) -> Console {
-        let tells_watches = AtomicBool::new(true);
-        Console {
-            json,
-            prints_states,
-            is_terminal,
-            prints_watches: tells_watches,
-            printer: Mutex::new(None),
-        }
+        let prints_watches = AtomicBool::new(true);
+        Console { json, prints_states, is_terminal, prints_watches, printer: Mutex::new(None) }
     }
 
     /// Sets the printer that writes events above the prompt.

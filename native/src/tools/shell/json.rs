@@ -20,32 +20,21 @@ pub fn output_json(output: &CommandOutput) -> Value {
         CommandOutput::Text(name, text) => drop(put(name, json!(text))),
         CommandOutput::Lines(name, lines) => drop(put(name, json!(lines))),
         CommandOutput::Created(path) => drop(put("path", json!(**path))),
-        CommandOutput::Children(names, stat) => {
+        CommandOutput::Children(names, _) => {
             let names: Vec<&str> = names.iter().map(|name| &**name).collect();
             put("children", json!(names));
-            if let Some(stat) = stat {
-                put("stat", stat_json(stat));
-            }
         }
         CommandOutput::Tree(paths) | CommandOutput::Paths(paths) => {
             let paths: Vec<&str> = paths.iter().map(|path| &**path).collect();
             put("paths", json!(paths));
         }
-        CommandOutput::Data(data, _, stat) => {
+        CommandOutput::Data(data, ..) => {
             let (value, encoding) = data_json(data.as_deref());
             put("data", value);
             put("encoding", json!(encoding));
-            if let Some(stat) = stat {
-                put("stat", stat_json(stat));
-            }
         }
         CommandOutput::Stat(stat) => drop(put("stat", stat_json(stat))),
-        CommandOutput::Acl(list, stat) => {
-            put("acl", acl_json(list));
-            if let Some(stat) = stat {
-                put("stat", stat_json(stat));
-            }
-        }
+        CommandOutput::Acl(list, _) => drop(put("acl", acl_json(list))),
         CommandOutput::Quota { path, limits, used, .. } => {
             put("path", json!(**path));
             put(
@@ -64,16 +53,19 @@ pub fn output_json(output: &CommandOutput) -> Value {
             put("path", json!(**path));
             put("removed", json!(event_types));
         }
-        CommandOutput::Reconfigured(config, stat) => {
-            put("config", json!(config));
-            if let Some(stat) = stat {
-                put("stat", stat_json(stat));
-            }
-        }
+        CommandOutput::Reconfigured(config, _) => drop(put("config", json!(config))),
         CommandOutput::Identities(infos) => {
             let info = |info: &ClientInfo| json!({ "scheme": info.scheme, "user": info.user });
             put("identities", infos.iter().map(info).collect());
         }
+    }
+
+    if let CommandOutput::Children(_, Some(stat))
+    | CommandOutput::Data(_, _, Some(stat))
+    | CommandOutput::Acl(_, Some(stat))
+    | CommandOutput::Reconfigured(_, Some(stat)) = output
+    {
+        put("stat", stat_json(stat));
     }
     json!({ "result": result })
 }

@@ -13,13 +13,12 @@ pub mod json;
 mod prompt;
 
 use std::io::{self, IsTerminal};
-use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard};
+use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Duration;
 
 use tokio::signal;
 use tokio::time::{sleep, timeout};
 use zablab_core::client::ConnectString;
-use zablab_core::config::Login;
 use zablab_core::zkcli::output::{CommandOutput, format_prompt};
 use zablab_core::zkcli::pasted::{CommandLine, read_commands};
 use zablab_core::zkcli::{Builtin, CliError, Command, History, split};
@@ -31,7 +30,6 @@ use self::console::Console;
 use self::prompt::{Prompt, ReadResult};
 use crate::common::failure::Failure;
 use crate::common::threads;
-use crate::server::net::Connector;
 
 /// How long to wait for the initial connection before showing the prompt.
 const INITIAL_CONNECT_WAIT: Duration = Duration::from_millis(500);
@@ -44,18 +42,10 @@ const NOT_UTF8: &str = "Skipped a command that is not UTF-8; save the input as U
 struct ShellOptions {
     /// The connect string.
     server: String,
-    /// The requested session timeout in milliseconds.
-    timeout_ms: u32,
-    /// Whether a read-only server is acceptable.
-    read_only: bool,
-    /// Whether to wait for a connection up to the session timeout.
-    wait_for_connection: bool,
+    /// The options of the current session.
+    session: SessionOptions,
     /// Whether to print JSON.
     json: bool,
-    /// The TLS connector, if TLS is enabled.
-    tls: Option<Arc<Connector>>,
-    /// The SASL credentials, if there are any.
-    login: Option<Arc<Login>>,
     /// The command to run, or empty to read commands from the prompt or standard input.
     words: Vec<String>,
 }
@@ -65,12 +55,8 @@ struct ShellOptions {
 struct CurrentSession(Arc<RwLock<Arc<Connection>>>);
 
 impl CurrentSession {
-    fn read(&self) -> RwLockReadGuard<'_, Arc<Connection>> {
-        self.0.read().unwrap_or_else(PoisonError::into_inner)
-    }
-
     fn get(&self) -> Arc<Connection> {
-        Arc::clone(&self.read())
+        Arc::clone(&self.0.read().unwrap_or_else(PoisonError::into_inner))
     }
 
     fn set(&self, connection: Connection) {
@@ -92,13 +78,12 @@ pub fn run_client(args: ClientArgs) -> Result<(), Failure> {
 
 /// Runs the shell and returns its exit code.
 fn run(setup: ShellOptions) -> Result<u8, String> {
-    let hosts = ConnectString::parse(&setup.server).map_err(|error| error.to_string())?;
     let mut builder = tokio::runtime::Builder::new_multi_thread();
     let runtime = threads::build_runtime(builder.worker_threads(1));
     let runtime = runtime.map_err(|failure| failure.message)?;
 
     let code = runtime.block_on(async {
-        let mut shell = Shell::new(setup, hosts);
+        let mut shell = Shell::new(setup);
         let code = shell.run().await;
         shell.current.get().close().await;
         code
@@ -124,7 +109,7 @@ struct Shell {
 }
 
 impl Shell {
-    fn new(setup: ShellOptions, hosts: ConnectString) -> Shell {
+    fn new(setup: ShellOptions) -> Shell {
         let is_one = !setup.words.is_empty();
         let out = io::stdout().is_terminal();
         let is_interactive = !is_one && out && io::stdin().is_terminal();
@@ -132,7 +117,7 @@ impl Shell {
         let prints_states = !is_one && (is_interactive || setup.json);
         let screen = Arc::new(Console::new(setup.json, prints_states, out));
 
-        let connection = open(&setup, hosts, &screen);
+        let connection = open(&setup.session, &screen);
         let current = CurrentSession(Arc::new(RwLock::new(Arc::new(connection))));
         Shell { setup, is_interactive, screen, current, history: History::default() }
     }
@@ -187,13 +172,13 @@ impl Shell {
     async fn print_welcome(&self) -> Result<(), String> {
         let server = &self.setup.server;
         self.screen.print_stderr(&format!("Connecting to {server}"));
-        let max_wait = if self.setup.wait_for_connection {
-            Duration::from_millis(self.setup.timeout_ms.into())
+        let max_wait = if self.setup.session.wait_for_connection {
+            Duration::from_millis(self.setup.session.timeout_ms.into())
         } else {
             INITIAL_CONNECT_WAIT
         };
 
-        if !self.connects_within(max_wait).await && self.setup.wait_for_connection {
+        if !self.connects_within(max_wait).await && self.setup.session.wait_for_connection {
             return Err(format!("cannot connect to {server}"));
         }
         self.screen.print_stderr("Type help to list commands, Tab to complete, Ctrl-D to exit.");
@@ -276,7 +261,8 @@ impl Shell {
                 let hosts = hosts.map_err(|error| CliError::Usage(error.to_string()))?;
                 self.current.get().close().await;
                 self.setup.server = server;
-                self.current.set(open(&self.setup, hosts, &self.screen));
+                self.setup.session.hosts = hosts;
+                self.current.set(open(&self.setup.session, &self.screen));
                 // Wait briefly so that the next prompt shows the connected state.
                 self.connects_within(INITIAL_CONNECT_WAIT).await;
             }
@@ -297,17 +283,7 @@ fn pasted_arguments(words: &[String]) -> Option<CommandLine> {
     read_commands(&line).pop()
 }
 
-fn open(setup: &ShellOptions, hosts: ConnectString, screen: &Arc<Console>) -> Connection {
-    let ShellOptions { timeout_ms, read_only, wait_for_connection, .. } = *setup;
+fn open(options: &SessionOptions, screen: &Arc<Console>) -> Connection {
     let screen = Arc::clone(screen);
-    let tls = setup.tls.clone();
-    let target = SessionOptions {
-        hosts,
-        timeout_ms,
-        read_only,
-        wait_for_connection,
-        tls,
-        login: setup.login.clone(),
-    };
-    Connection::open(target, move |notice| screen.print_notification(&notice))
+    Connection::open(options.clone(), move |notice| screen.print_notification(&notice))
 }

@@ -124,7 +124,7 @@ pub async fn lag(
     target: &SessionSelector,
 ) -> Result<(), ApiError> {
     let live = &held.live;
-    let reserved = live.faults().search.reserved_follower();
+    let reserved = live.faults().search.reserved_follower;
     let server = match reserved {
         Some((_, place)) if live.faults().is_misplaced(target, place) => {
             return Err(ApiError::not_possible(format!("session {target} is on the leader")));

@@ -104,7 +104,7 @@ async fn start_punctually(
     restart: Instant,
 ) -> Result<usize, ApiError> {
     sleep(restart.duration_since(Instant::now()).saturating_sub(SPAWN_LEAD_TIME)).await;
-    live.faults().outages.set_restart(restart);
+    live.faults().outages.restart = Some(restart);
     let ended = live.faults().effects.release(is_selected);
     let mut ids = Vec::new();
     for effect in ended {

@@ -34,7 +34,7 @@ const WAIT_MAX: Duration = Duration::from_secs(3);
 /// turns. Without one, it only gives sessions that start together the same names in every run.
 pub fn start(live: &Arc<Live>, order: Option<&Order>) {
     let (sender, events) = mpsc::unbounded_channel();
-    live.faults().search.set_scheduler(sender);
+    live.faults().search.scheduler = Some(sender);
     let scheduler = Scheduler {
         live: Arc::clone(live),
         takes_turns: order.is_some(),
@@ -69,7 +69,7 @@ fn schedule(live: &Arc<Live>, link: Link, arrival: Arrival) {
         return;
     }
 
-    let scheduler = live.faults().search.scheduler().cloned();
+    let scheduler = live.faults().search.scheduler.clone();
     match scheduler.zip(arrival.session) {
         // The scheduler ends only with its run.
         Some((sender, session)) => {
@@ -134,8 +134,7 @@ impl Scheduler {
                     self.since = Instant::now();
                 }
                 let mut state = self.live.faults();
-                if !self.takes_turns
-                    && state.search.opened().len() <= state.sessions.ids().len() + 1
+                if !self.takes_turns && state.search.opened.len() <= state.sessions.ids().len() + 1
                 {
                     // No other session competes for the next name.
                     firing::name_session(&self.live, &mut state, session);
@@ -160,7 +159,7 @@ impl Scheduler {
         }
         let state = self.live.faults();
         self.waited >= WAIT_MAX
-            || state.search.opened().len() == 1
+            || state.search.opened.len() == 1
             || state.rules.preferred_session() == Some(name)
     }
 
@@ -222,7 +221,7 @@ impl Scheduler {
             (
                 arrival.request.operation.name(),
                 path,
-                state.search.opened().iter().position(|it| it == session),
+                state.search.opened.iter().position(|it| it == session),
             )
         });
         for request in &mut self.waiting {

@@ -90,7 +90,7 @@ impl FaultState {
 
     /// Returns whether `target` is known not to be the session that was opened at this index.
     pub(super) fn is_misplaced(&self, target: &SessionSelector, place: usize) -> bool {
-        let placed = self.search.opened().get(place);
+        let placed = self.search.opened.get(place);
         match self.sessions.resolve(target) {
             SessionSelector::Id(id) => placed != Some(&id),
             _ => placed.is_some_and(|id| self.sessions.name(*id).is_some()),
@@ -118,14 +118,14 @@ impl FaultState {
     /// Excludes a session from further faults.
     pub(super) fn on_session_end(&mut self, session: i64) {
         if let Some(name) = self.sessions.name(session) {
-            self.search.on_session_end(name);
+            self.search.alive.remove(&name);
         }
     }
 
     /// Handles a message that a server has reported.
     pub fn on_traffic(&mut self, session: i64, link: Link, traffic: Traffic, at: SystemTime) {
         match traffic {
-            Traffic::Opened if self.is_exploring() => self.search.on_session_opened(session),
+            Traffic::Opened if self.is_exploring() => self.search.opened.push(session),
             Traffic::Closed | Traffic::Expired => self.on_session_end(session),
             Traffic::Reply { xid, .. } => {
                 self.holds.retain(|hold| hold.awaited != Some((link, xid)));
@@ -158,9 +158,9 @@ impl FaultState {
 
         match request.marker() {
             Some(Marker::Exempt) => self.sessions.add_exempt(sender),
-            Some(Marker::FaultsOff) => self.rules.set_off(true),
-            Some(Marker::FaultsOn) => self.rules.set_off(false),
-            None if !self.rules.are_off() => return self.match_rules(session, sender, request),
+            Some(Marker::FaultsOff) => self.rules.are_off = true,
+            Some(Marker::FaultsOn) => self.rules.are_off = false,
+            None if !self.rules.are_off => return self.match_rules(session, sender, request),
             Some(Marker::Mark(_)) | None => {}
         }
         None
@@ -173,7 +173,7 @@ impl FaultState {
         }
         let name = self.sessions.add(session);
         if self.is_exploring() {
-            self.search.on_session_named(name);
+            self.search.alive.insert(name);
         }
         name
     }

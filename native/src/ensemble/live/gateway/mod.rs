@@ -15,7 +15,6 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 
 use axum::http::StatusCode;
 use serde::Deserialize;
-use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use zablab_core::config::HostPort;
 use zablab_core::types::SessionId;
@@ -23,7 +22,7 @@ use zablab_core::zkcli::CliError;
 use zablab_core::zkcli::output::CommandOutput;
 
 use self::page::Page;
-use super::api::ApiError;
+use super::api::{ApiError, ApiRequest};
 use crate::tools::shell::json::{error_json, output_json};
 
 /// The prefix of the routes, relative to `/live/`.
@@ -65,11 +64,11 @@ impl Gateway {
     ///
     /// # Errors
     /// Fails if the request is invalid or its page is unknown. A ZooKeeper error is not a failure.
-    pub async fn handle(&self, operation: &str, body: &[u8]) -> Result<Value, ApiError> {
-        let page = || self.page(parse::<PageRequest>(body)?.page);
+    pub async fn handle(&self, operation: &str, request: &ApiRequest) -> Result<Value, ApiError> {
+        let page = || self.page(request.json::<PageRequest>()?.page);
         match operation {
             "open" => self.open(),
-            "poll" => Ok(page()?.poll(&parse(body)?).await),
+            "poll" => Ok(page()?.poll(&request.json()?).await),
             "reconnect" => {
                 page()?.reconnect().await;
                 Ok(json!({}))
@@ -78,18 +77,18 @@ impl Gateway {
                 page()?.close().await;
                 Ok(json!({}))
             }
-            "read" => tree::read(&*page()?, parse(body)?).await,
-            "search" => Ok(search::search(&page()?.connection(), &parse(body)?).await),
-            "count" => Ok(edit::count(&page()?.connection(), parse(body)?).await),
-            "create" => edit::create(&page()?.connection(), parse(body)?).await,
-            "set" => edit::set(&page()?.connection(), parse(body)?).await,
-            "delete" => Ok(edit::delete(&page()?.connection(), parse(body)?).await),
-            "enter" => console::enter(&*page()?, parse(body)?),
+            "read" => tree::read(&*page()?, request.json()?).await,
+            "search" => Ok(search::search(&page()?.connection(), &request.json()?).await),
+            "count" => Ok(edit::count(&page()?.connection(), request.json()?).await),
+            "create" => edit::create(&page()?.connection(), request.json()?).await,
+            "set" => edit::set(&page()?.connection(), request.json()?).await,
+            "delete" => Ok(edit::delete(&page()?.connection(), request.json()?).await),
+            "enter" => console::enter(&*page()?, request.json()?),
             "discard" => {
                 page()?.update(|state| state.queue.clear());
                 Ok(json!({}))
             }
-            "complete" => Ok(console::complete(&page()?.connection(), &parse(body)?).await),
+            "complete" => Ok(console::complete(&page()?.connection(), &request.json()?).await),
             _ => {
                 let message = format!("unknown session operation '{operation}'");
                 Err(ApiError::new(StatusCode::NOT_FOUND, "not-found", message))
@@ -146,11 +145,6 @@ impl Gateway {
     fn pages(&self) -> MutexGuard<'_, Pages> {
         self.pages.lock().unwrap_or_else(PoisonError::into_inner)
     }
-}
-
-fn parse<T: DeserializeOwned>(body: &[u8]) -> Result<T, ApiError> {
-    serde_json::from_slice(body)
-        .map_err(|error| ApiError::invalid(format!("invalid request body: {error}")))
 }
 
 fn outcome_json(outcome: Result<CommandOutput, CliError>) -> Value {

@@ -16,7 +16,6 @@ use super::{Recording, RecordingStatus};
 use crate::common::text;
 use crate::ensemble::live::Live;
 use crate::ensemble::live::ServerSpec;
-use crate::ensemble::live::action::Action;
 use crate::ensemble::live::api::{ApiError, ApiRequest, stream_response};
 use crate::ensemble::live::partition::{BlockedLinks, Link};
 use crate::ensemble::live::supervisor::Exit;
@@ -52,10 +51,6 @@ impl Live {
             }
             sleep(STATUS_INTERVAL).await;
         }
-    }
-
-    pub(in crate::ensemble::live) fn record_action(&self, action: &Action) {
-        self.record_line(action.to_string());
     }
 
     /// Records an action, or an annotation for the replay.

@@ -58,8 +58,8 @@ impl Checkpoint {
             time: SystemTime::now(),
             first_rule: state.rules.added().len(),
             pending: state.rules.pending_indices().clone(),
-            failed: state.rules.failures().len(),
-            are_faults_off: state.rules.are_off(),
+            failed: state.rules.failures.len(),
+            are_faults_off: state.rules.are_off,
             injecting: state.rules.injecting_indices().clone(),
             effects,
             running,
@@ -88,8 +88,8 @@ impl Checkpoint {
         let failed = {
             let mut state = live.faults();
             state.rules.clear_from(self.first_rule);
-            state.rules.set_off(self.are_faults_off);
-            state.rules.failures().len()
+            state.rules.are_off = self.are_faults_off;
+            state.rules.failures.len()
         };
 
         // A rule that has fired may still isolate a session, or kill or start servers.
@@ -110,7 +110,7 @@ impl Checkpoint {
         }
 
         // A rule that was ended early here has still fired.
-        live.faults().rules.truncate_failures(failed);
+        live.faults().rules.failures.truncate(failed);
         apply_policy(live, deadline).await
     }
 

@@ -43,7 +43,7 @@ fn unfired(state: &FaultState, start: &Checkpoint) -> Vec<String> {
         .range(start.first_rule..)
         .map(|index| &state.rules.added()[*index]);
     let missed = pending.map(|added| (added.rule.clone(), added.describe_miss()));
-    let all = state.rules.failures().iter().skip(start.failed).cloned().chain(missed);
+    let all = state.rules.failures.iter().skip(start.failed).cloned().chain(missed);
     all.map(|(rule, reason)| format!("the rule '{rule}' never fired: {reason}")).collect()
 }
 
@@ -56,7 +56,7 @@ fn write_rules(text: &mut Text, state: &FaultState, start: &Checkpoint) {
         };
         text.line(format_args!("  The rule '{}' {outcome}.", added.rule));
     }
-    for (rule, reason) in state.rules.failures().iter().skip(start.failed) {
+    for (rule, reason) in state.rules.failures.iter().skip(start.failed) {
         text.line(format_args!("  The rule '{rule}' could not inject its fault: {reason}."));
     }
 }

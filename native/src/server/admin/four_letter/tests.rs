@@ -11,6 +11,7 @@ use zablab_core::types::{
 };
 use zablab_core::view::{ClientView, ConnectionStats, LearnerView, ServerView, SessionView, Stats};
 
+use super::FourLetterCommand::*;
 use super::*;
 use crate::server::counters::{Counters, Mean};
 use crate::server::status::Details;
@@ -132,8 +133,7 @@ fn status(zoo_cfg: &str, view: ServerView) -> Status {
 
 #[test]
 fn srvr_output_on_leader() {
-    let text =
-        render(FourLetterCommand::Srvr, &status(ENSEMBLE, view(Role::Leading)), "127.0.0.1:1");
+    let text = render(Srvr, &status(ENSEMBLE, view(Role::Leading)), "127.0.0.1:1");
     let version = full_version();
     let expected = format!(
         "Zookeeper version: {version}\nLatency min/avg/max: 4/41.8571/99\n\
@@ -146,8 +146,7 @@ fn srvr_output_on_leader() {
 
 #[test]
 fn stat_lists_clients_and_requester() {
-    let text =
-        render(FourLetterCommand::Stat, &status(STANDALONE, view(Role::Standalone)), "127.0.0.1:9");
+    let text = render(Stat, &status(STANDALONE, view(Role::Standalone)), "127.0.0.1:9");
     let expected = "Clients:\n /127.0.0.1:57502[1](queued=2,recved=5,sent=3)\n \
         /127.0.0.1:9[0](queued=0,recved=1,sent=0)\n\nLatency min/avg/max: ";
     assert!(text.contains(expected), "{text}");
@@ -161,7 +160,7 @@ fn mntr_uses_only_zookeeper_keys() {
     leader.counters.record_response(342);
     leader.counters.fsync.add(Duration::from_micros(2_500));
     leader.counters.fsync.add(Duration::from_micros(3_900));
-    let text = render(FourLetterCommand::Mntr, &leader, "127.0.0.1:1");
+    let text = render(Mntr, &leader, "127.0.0.1:1");
     let java = include_str!("../../../../../tests/vectors/fourletter/mntr-leader.txt");
     let java_keys: BTreeSet<&str> = java.lines().filter_map(|l| l.split('\t').next()).collect();
     let mut keys = BTreeSet::new();
@@ -212,8 +211,7 @@ fn counts_hard_quota_errors_per_namespace() {
 
 #[test]
 fn a_standalone_server_has_no_peer_state() {
-    let text =
-        render(FourLetterCommand::Mntr, &status(STANDALONE, view(Role::Standalone)), "127.0.0.1:1");
+    let text = render(Mntr, &status(STANDALONE, view(Role::Standalone)), "127.0.0.1:1");
     assert!(text.contains("zk_server_state\tstandalone\n"), "{text}");
     for key in ["zk_peer_state", "zk_quorum_size", "zk_learners", "zk_leader_uptime"] {
         assert!(!text.contains(key), "{key} in\n{text}");
@@ -222,8 +220,7 @@ fn a_standalone_server_has_no_peer_state() {
 
 #[test]
 fn conf_ends_with_ensemble_membership() {
-    let text =
-        render(FourLetterCommand::Conf, &status(ENSEMBLE, view(Role::Following)), "127.0.0.1:1");
+    let text = render(Conf, &status(ENSEMBLE, view(Role::Following)), "127.0.0.1:1");
     let begin = "clientPort=2182\nsecureClientPort=-1\ndataDir=/nowhere/data/version-2\n\
         dataDirSize=0\ndataLogDir=/nowhere/data/version-2\ndataLogSize=0\ntickTime=2000\n\
         maxClientCnxns=60\nminSessionTimeout=4000\nmaxSessionTimeout=40000\n";
@@ -239,31 +236,26 @@ fn only_isro_reports_state_while_not_serving() {
     let mut looking = view(Role::Looking);
     looking.serving = false;
     let looking = status(ENSEMBLE, looking);
-    for word in [
-        FourLetterCommand::Srvr,
-        FourLetterCommand::Stat,
-        FourLetterCommand::Mntr,
-        FourLetterCommand::Conf,
-    ] {
+    for word in [Srvr, Stat, Mntr, Conf] {
         assert_eq!(render(word, &looking, "127.0.0.1:1"), format!("{NOT_SERVING}\n"), "{word:?}");
     }
-    assert_eq!(render(FourLetterCommand::Isro, &looking, "127.0.0.1:1"), "null");
+    assert_eq!(render(Isro, &looking, "127.0.0.1:1"), "null");
     let mut reading = view(Role::Looking);
     reading.serving = false;
     reading.read_only = true;
     let reading = status(ENSEMBLE, reading);
-    assert_eq!(render(FourLetterCommand::Isro, &reading, "127.0.0.1:1"), "ro");
-    let text = render(FourLetterCommand::Srvr, &reading, "127.0.0.1:1");
+    assert_eq!(render(Isro, &reading, "127.0.0.1:1"), "ro");
+    let text = render(Srvr, &reading, "127.0.0.1:1");
     assert!(text.contains("\nREAD-ONLY mode; serving only read-only clients\nLatency"), "{text}");
     assert!(text.contains("\nMode: read-only\n"), "{text}");
     let following = status(ENSEMBLE, view(Role::Following));
-    assert_eq!(render(FourLetterCommand::Isro, &following, "127.0.0.1:1"), "rw");
+    assert_eq!(render(Isro, &following, "127.0.0.1:1"), "rw");
 }
 
 #[test]
 fn rejects_commands_not_in_whitelist() {
     let only_srvr = Whitelist::Words(SortedSet::from(["srvr".to_owned()]));
-    assert_eq!(resolve_command(*b"srvr", &only_srvr), Dispatch::Query(FourLetterCommand::Srvr));
+    assert_eq!(resolve_command(*b"srvr", &only_srvr), Dispatch::Query(Srvr));
     let refused = "ruok is not executed because it is not in the whitelist.\n";
     assert_eq!(resolve_command(*b"ruok", &only_srvr), Dispatch::Text(refused.into()));
     assert_eq!(resolve_command(*b"ruok", &Whitelist::All), Dispatch::Text("imok".into()));
@@ -288,7 +280,7 @@ fn the_average_latency_lies_between_the_minimum_and_the_maximum() {
         let stats = &mut view.stats;
         stats.requests = 1;
         [stats.latency_min_us, stats.latency_total_us, stats.latency_max_us] = [us; 3];
-        let text = render(FourLetterCommand::Srvr, &status(STANDALONE, view), "127.0.0.1:9");
+        let text = render(Srvr, &status(STANDALONE, view), "127.0.0.1:9");
         assert!(text.contains(&format!("Latency min/avg/max: {expected}\n")), "{text}");
     }
 }
@@ -300,20 +292,17 @@ fn listing_commands_match_zookeeper_output() {
     let status = status(STANDALONE, view);
     let rendered = |word| render(word, &status, "127.0.0.1:9");
     assert_eq!(
-        rendered(FourLetterCommand::Cons),
+        rendered(Cons),
         " /127.0.0.1:57502[1](queued=2,recved=5,sent=3,sid=0x1,lop=SETD,est=1795382361000,\
          to=4000,lcxid=0x1f,lzxid=0x100000007,lresp=43000,llat=1,minlat=0,avglat=3,maxlat=10)\n \
          /127.0.0.1:9[0](queued=0,recved=1,sent=0)\n\n"
     );
-    assert_eq!(
-        rendered(FourLetterCommand::Wchs),
-        "3 connections watching 2 paths\nTotal watches:3\n"
-    );
-    assert_eq!(rendered(FourLetterCommand::Wchc), "0x1\n\t/a\n\t/b\n0x2\n\t/a\n0x3\n\n");
-    assert_eq!(rendered(FourLetterCommand::Wchp), "/a\n\t0x1\n\t0x2\n/b\n\t0x1\n\n");
-    assert_eq!(rendered(FourLetterCommand::Gtmk), "306");
-    assert_eq!(rendered(FourLetterCommand::Hash), "80: -5\n");
-    let dump = rendered(FourLetterCommand::Dump);
+    assert_eq!(rendered(Wchs), "3 connections watching 2 paths\nTotal watches:3\n");
+    assert_eq!(rendered(Wchc), "0x1\n\t/a\n\t/b\n0x2\n\t/a\n0x3\n\n");
+    assert_eq!(rendered(Wchp), "/a\n\t0x1\n\t0x2\n/b\n\t0x1\n\n");
+    assert_eq!(rendered(Gtmk), "306");
+    assert_eq!(rendered(Hash), "80: -5\n");
+    let dump = rendered(Dump);
     let lines: Vec<&str> = dump.lines().collect();
     assert_eq!(lines[..2], ["SessionTracker dump:", "Session Sets (1)/(1):"]);
     assert!(lines[2].starts_with("1 expire at ") && lines[2].ends_with("2026:"), "{dump}");
@@ -325,8 +314,7 @@ fn listing_commands_match_zookeeper_output() {
 
 #[test]
 fn dump_on_learner_lists_global_sessions() {
-    let dump =
-        render(FourLetterCommand::Dump, &status(ENSEMBLE, view(Role::Following)), "127.0.0.1:9");
+    let dump = render(Dump, &status(ENSEMBLE, view(Role::Following)), "127.0.0.1:9");
     let expected =
         "SessionTracker dump:\nGlobal Sessions(1):\n0x1\t4000ms\nephemeral nodes dump:\n";
     assert!(dump.starts_with(expected), "{dump}");

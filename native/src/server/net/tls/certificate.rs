@@ -20,6 +20,7 @@ use x509_parser::oid_registry::OID_X509_COMMON_NAME;
 use x509_parser::public_key::PublicKey;
 use x509_parser::x509::{AttributeTypeAndValue, X509Version};
 
+use crate::common::report_text::escape_control_chars;
 use crate::server::net::subject::format_rfc2253;
 use crate::server::net::tls_error::date;
 
@@ -307,12 +308,6 @@ pub fn attribute_text(attribute: &AttributeTypeAndValue<'_>) -> Option<String> {
     };
     let code = |bytes: &[u8]| bytes.iter().fold(0, |code, byte| code << 8 | u32::from(*byte));
     attribute.as_slice().chunks(width).map(|bytes| char::from_u32(code(bytes))).collect()
-}
-
-/// Escapes control characters so that a name cannot forge log lines.
-pub fn escape_control_chars(text: &str) -> String {
-    let escape = |c: char| if c.is_control() { c.escape_default().to_string() } else { c.into() };
-    text.chars().map(escape).collect()
 }
 
 /// Returns the contents of element `index` of a DER sequence.

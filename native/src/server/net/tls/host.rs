@@ -13,8 +13,9 @@ use tokio::task::spawn_blocking;
 use x509_parser::extensions::GeneralName;
 use zablab_core::config::TlsContext;
 
-use super::certificate::{Certificate, escape_control_chars};
+use super::certificate::Certificate;
 use super::names::{describe, ip_address};
+use crate::common::report_text::escape_control_chars;
 
 /// The host name verification policy.
 #[derive(Debug)]

@@ -12,7 +12,8 @@ use x509_parser::asn1_rs::Tag;
 use x509_parser::extensions::{GeneralName, GeneralSubtree, NameConstraints, ParsedExtension};
 use x509_parser::x509::{AttributeTypeAndValue, X509Name};
 
-use super::certificate::{Certificate, attribute_text, escape_control_chars};
+use super::certificate::{Certificate, attribute_text};
+use crate::common::report_text::escape_control_chars;
 use crate::server::net::subject::attribute_keyword;
 
 /// An attribute's OID, its string type if significant, and its value.

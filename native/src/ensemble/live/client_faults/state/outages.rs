@@ -8,21 +8,16 @@ use tokio::time::Instant;
 #[derive(Debug, Default)]
 pub struct Outages {
     /// If set, an outage stops no server. It only delays the sessions that are not exempt.
-    control_delay: Option<Duration>,
+    pub control_delay: Option<Duration>,
     /// The start of the first outage.
-    started: Option<Instant>,
+    pub started: Option<Instant>,
     /// The time until which a starting server is held, before it opens its data and its ports.
-    restart: Option<Instant>,
+    pub restart: Option<Instant>,
     /// The end of the election after the last outage.
     ended: Option<Instant>,
 }
 
 impl Outages {
-    /// Replaces every outage by a delay, for a control run. `None` restores the outages.
-    pub fn set_control_delay(&mut self, delay: Option<Duration>) {
-        self.control_delay = delay;
-    }
-
     /// Notes that an outage starts now. Returns the delay that replaces it, if any.
     pub fn on_start(&mut self) -> Option<Duration> {
         self.started.get_or_insert_with(Instant::now);
@@ -30,22 +25,9 @@ impl Outages {
         self.control_delay
     }
 
-    /// Holds the servers that start before `restart` until then.
-    pub fn set_restart(&mut self, restart: Instant) {
-        self.restart = Some(restart);
-    }
-
     /// Notes that the ensemble has a leader again.
     pub fn on_end(&mut self) {
         self.ended = Some(Instant::now());
-    }
-
-    pub fn started(&self) -> Option<Instant> {
-        self.started
-    }
-
-    pub fn restart(&self) -> Option<Instant> {
-        self.restart
     }
 
     /// Returns the time from the start of the first outage to the end of the last, once it is over.

@@ -32,9 +32,9 @@ pub struct Rules {
     /// The indices of the rules that have fired, and whose fault has not ended.
     injecting: BTreeSet<usize>,
     /// The rules whose request arrived, but whose fault could not be injected, and the reasons.
-    failures: Vec<(Rule, String)>,
+    pub failures: Vec<(Rule, String)>,
     /// Whether a client has turned the faults off. Requests are not counted meanwhile.
-    are_off: bool,
+    pub are_off: bool,
     /// The number of delays and lags that have fired and not ended.
     reordering: usize,
     /// The session of the last delay that has fired.
@@ -88,19 +88,6 @@ impl Rules {
         &self.injecting
     }
 
-    pub fn are_off(&self) -> bool {
-        self.are_off
-    }
-
-    pub fn set_off(&mut self, are_off: bool) {
-        self.are_off = are_off;
-    }
-
-    /// Returns the rules whose fault could not be injected, with the reasons, oldest first.
-    pub fn failures(&self) -> &[(Rule, String)] {
-        &self.failures
-    }
-
     pub fn add_failure(&mut self, index: usize, reason: &str) {
         self.failures.push((self.get(index).clone(), reason.to_owned()));
     }
@@ -111,11 +98,6 @@ impl Rules {
         if let Some(position) = self.failures.iter().rposition(|other| *other == failure) {
             self.failures.remove(position);
         }
-    }
-
-    /// Keeps only the oldest `count` failures.
-    pub fn truncate_failures(&mut self, count: usize) {
-        self.failures.truncate(count);
     }
 
     /// Returns each rule that has not injected its fault, with the reason.

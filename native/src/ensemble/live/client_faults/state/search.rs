@@ -25,59 +25,21 @@ pub enum SchedulerEvent {
 #[derive(Debug, Default)]
 pub struct SearchState {
     /// The sessions in the traffic log, oldest first.
-    opened: Vec<i64>,
+    pub opened: Vec<i64>,
     /// The named sessions that have not ended, and that a later run can therefore target.
-    alive: BTreeSet<SessionName>,
+    pub(super) alive: BTreeSet<SessionName>,
     /// The follower to which only the session that will lag is connected, and the index in `opened`
     /// at which that session is expected.
-    reserved_follower: Option<(u16, usize)>,
+    pub reserved_follower: Option<(u16, usize)>,
     /// The longest timeout of a session whose request was held.
-    longest_session_timeout: Duration,
+    pub longest_session_timeout: Duration,
     /// The inbox of the scheduler, once it runs.
-    scheduler: Option<mpsc::UnboundedSender<SchedulerEvent>>,
+    pub scheduler: Option<mpsc::UnboundedSender<SchedulerEvent>>,
 }
 
 impl SearchState {
-    /// Returns the sessions in the order in which they were opened.
-    pub fn opened(&self) -> &[i64] {
-        &self.opened
-    }
-
-    /// Returns the reserved follower, and the index of its session in [`SearchState::opened`].
-    pub fn reserved_follower(&self) -> Option<(u16, usize)> {
-        self.reserved_follower
-    }
-
-    pub fn reserve_follower(&mut self, follower: u16, place: usize) {
-        self.reserved_follower = Some((follower, place));
-    }
-
-    pub fn longest_session_timeout(&self) -> Duration {
-        self.longest_session_timeout
-    }
-
     pub fn on_session_timeout(&mut self, timeout: Duration) {
         self.longest_session_timeout = self.longest_session_timeout.max(timeout);
-    }
-
-    pub fn scheduler(&self) -> Option<&mpsc::UnboundedSender<SchedulerEvent>> {
-        self.scheduler.as_ref()
-    }
-
-    pub fn set_scheduler(&mut self, inbox: mpsc::UnboundedSender<SchedulerEvent>) {
-        self.scheduler = Some(inbox);
-    }
-
-    pub(super) fn on_session_opened(&mut self, session: i64) {
-        self.opened.push(session);
-    }
-
-    pub(super) fn on_session_named(&mut self, name: SessionName) {
-        self.alive.insert(name);
-    }
-
-    pub(super) fn on_session_end(&mut self, name: SessionName) {
-        self.alive.remove(&name);
     }
 
     pub(super) fn on_reply(&self, request: RequestId) {

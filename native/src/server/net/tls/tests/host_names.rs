@@ -10,15 +10,6 @@ use crate::server::net::tls::Connector;
 
 const SERVER_MISMATCH: &str = "ssl.quorum.hostnameVerification: certificate does not match";
 
-/// The names in a server's certificate, and whether a client accepts them for `host` in each mode.
-struct HostCase {
-    common: &'static str,
-    alternative: Option<&'static str>,
-    host: &'static str,
-    fips: bool,
-    non_fips: bool,
-}
-
 /// Enables every host name check between servers.
 fn checking(tls: TlsContext) -> TlsContext {
     TlsContext {
@@ -73,60 +64,19 @@ async fn an_address_does_not_match_a_dns_name() {
 #[tokio::test]
 async fn a_client_verifies_the_host_according_to_fips_mode() {
     let authority = Authority::new();
+    // The names in the certificate, the host, and whether it is accepted with and without FIPS.
     let cases = [
-        HostCase {
-            common: "server",
-            alternative: Some("127.0.0.1"),
-            host: "127.0.0.1",
-            fips: true,
-            non_fips: true,
-        },
-        HostCase {
-            common: "server",
-            alternative: Some("127.0.0.1"),
-            host: "zk1.example",
-            fips: false,
-            non_fips: true,
-        },
-        HostCase {
-            common: "server",
-            alternative: Some("*.example"),
-            host: "zk1.example",
-            fips: true,
-            non_fips: true,
-        },
-        HostCase {
-            common: "server",
-            alternative: Some("zk1.*"),
-            host: "zk1.example",
-            fips: false,
-            non_fips: true,
-        },
-        HostCase { common: "*", alternative: None, host: "zk1", fips: false, non_fips: true },
-        HostCase {
-            common: "127.0.0.1",
-            alternative: None,
-            host: "127.0.0.1",
-            fips: false,
-            non_fips: true,
-        },
-        HostCase {
-            common: "zk1.example",
-            alternative: Some("127.0.0.2"),
-            host: "zk1.example",
-            fips: true,
-            non_fips: false,
-        },
-        HostCase {
-            common: "zk1.example",
-            alternative: Some("zk2.example"),
-            host: "zk1.example",
-            fips: false,
-            non_fips: false,
-        },
+        ("server", Some("127.0.0.1"), "127.0.0.1", true, true),
+        ("server", Some("127.0.0.1"), "zk1.example", false, true),
+        ("server", Some("*.example"), "zk1.example", true, true),
+        ("server", Some("zk1.*"), "zk1.example", false, true),
+        ("*", None, "zk1", false, true),
+        ("127.0.0.1", None, "127.0.0.1", false, true),
+        ("zk1.example", Some("127.0.0.2"), "zk1.example", true, false),
+        ("zk1.example", Some("zk2.example"), "zk1.example", false, false),
     ];
 
-    for HostCase { common, alternative, host, fips, non_fips } in cases {
+    for (common, alternative, host, fips, non_fips) in cases {
         let names = Vec::from_iter(alternative.map(String::from));
         let mut params = CertificateParams::new(names).expect("a name");
         params.distinguished_name.push(DnType::CommonName, common);

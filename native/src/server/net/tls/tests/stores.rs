@@ -35,11 +35,21 @@ fn certificate_and_key(name: &str) -> (String, String) {
 }
 
 #[test]
-fn reports_incomplete_key_store() {
+fn reports_why_a_key_store_is_unusable() {
     let (certificate, key) = certificate_and_key("server");
     assert_eq!(key_store_error("nothing"), "no certificate found");
     assert!(key_store_error(&certificate).starts_with("no private key found"));
     assert_eq!(key_store_error(&key), "no certificate found");
+
+    let message = key_store_error(&certificate.replace("-----END", ""));
+    assert!(message.starts_with("invalid PEM"), "{message}");
+
+    let encrypted = certificate.clone() + &key.replace("PRIVATE", "ENCRYPTED PRIVATE");
+    assert!(key_store_error(&encrypted).contains("openssl pkcs8"));
+
+    let (_, other_key) = certificate_and_key("other");
+    let message = key_store_error(&(certificate + &other_key));
+    assert_eq!(message, "the private key does not match the first certificate");
 }
 
 #[test]
@@ -62,28 +72,6 @@ fn a_server_needs_a_valid_trust_store_only_if_it_verifies_peers() {
         let error = start(calls, client_auth).expect_err("the trust store is used");
         assert!(error.starts_with("ssl.quorum.trustStore.location="), "{error}");
     }
-}
-
-#[test]
-fn reports_encrypted_key() {
-    let (certificate, key) = certificate_and_key("server");
-    let encrypted = certificate + &key.replace("PRIVATE", "ENCRYPTED PRIVATE");
-    assert!(key_store_error(&encrypted).contains("openssl pkcs8"));
-}
-
-#[test]
-fn reports_key_of_another_certificate() {
-    let (certificate, _) = certificate_and_key("server");
-    let (_, other_key) = certificate_and_key("other");
-    let message = key_store_error(&(certificate + &other_key));
-    assert_eq!(message, "the private key does not match the first certificate");
-}
-
-#[test]
-fn reports_invalid_pem() {
-    let (certificate, _) = certificate_and_key("server");
-    let message = key_store_error(&certificate.replace("-----END", ""));
-    assert!(message.starts_with("invalid PEM"), "{message}");
 }
 
 #[test]
