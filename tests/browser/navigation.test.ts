@@ -88,8 +88,11 @@ test.for(EXITS)("an answer counts if %s opens before the simulator", async (next
   await answer.click();
   await page.evaluate((hash) => (window.location.hash = hash), next);
   await page.locator(".lesson").waitFor({ state: "detached" });
+  const isMap = next === "#/learn";
+  if (isMap) await page.locator("[data-course-item=write-path]").waitFor();
   release();
   await page.waitForFunction(() => localStorage.getItem("zablab.results")?.includes("write-path"));
+  if (isMap) await page.locator("[data-continue][href^='#/lesson/write-path']").waitFor();
   await page.evaluate(() => (window.location.hash = "#/lesson/write-path/end"));
   await page.getByRole("link", { name: "Next lesson" }).waitFor();
 });

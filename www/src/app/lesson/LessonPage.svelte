@@ -12,6 +12,7 @@
   import NextLinks from "../../course/outline/NextLinks.svelte";
   import { COURSE } from "../../course/outline/lesson-record";
   import { routeLink } from "../../course/outline/short-routes";
+  import { announceProgress } from "../../course/lesson/saved-progress";
   import { keepStep, stepAddress } from "../../course/lesson/saved-step.svelte";
   import { ahead } from "../../engine/prerecorded-responses";
   import { startWorker } from "../../engine/worker-client";
@@ -37,7 +38,12 @@
   /** The address that this page last put in the URL. */
   let written = "";
 
-  ownLab(lab, () => settings.reduced, close);
+  // The next page may have read the progress before the last answer is recorded.
+  ownLab(
+    lab,
+    () => settings.reduced,
+    () => close().then(announceProgress),
+  );
   keepStep(() => (isRestored ? open : null));
 
   /** An answer that the simulator has yet to judge is recorded before this resolves. */

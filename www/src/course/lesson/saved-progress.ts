@@ -45,8 +45,16 @@ export const parseResult = (text: string): Result | null => {
 /** Replaces the storage until the page is closed, if the browser refuses to write. */
 const memory = new Map<string, readonly string[]>();
 
+let updateWatchers: (() => void) | undefined;
+
 /** Makes the calling effect run again when another tab has changed the storage. */
-export const watchStorage = createSubscriber((update) => on(window, "storage", update));
+export const watchStorage = createSubscriber((update) => {
+  updateWatchers = update;
+  return on(window, "storage", update);
+});
+
+/** Does the same for a change by this tab, which gets no storage event. */
+export const announceProgress = (): void => updateWatchers?.();
 
 const read = (key: string): readonly string[] => {
   watchStorage();
