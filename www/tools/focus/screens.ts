@@ -140,7 +140,7 @@ function stepScreen(
       arrangement,
       hidden: [...hiddenInLesson(parts), ...(isAsking ? ["reasons" as const] : [])],
       subject: { ...withFocusInView(NO_SUBJECT, focus), evidence },
-      overlay: overlayOf({ parts, labels: new Map() }),
+      overlay: overlayOf(parts, new Map()),
     },
     listsCalls: parts.has("calls"),
   };

@@ -4,7 +4,6 @@
   import { changeOf } from "../../lab/rules/bug-lines";
   import Lazy from "../../ui/Lazy.svelte";
   import { viewport } from "../../ui/breakpoints.svelte";
-  import { factsOf } from "../lesson/script-facts";
   import type { ChallengeEntry } from "../outline/challenges";
   import type { Challenge } from "./challenge.svelte";
 
@@ -17,7 +16,7 @@
   /** The first bug of each script is its wrong rule. A second one only removes a safeguard. */
   const bugs = $derived(
     [...challenge.content.runs.values()]
-      .flatMap((run) => factsOf(run).bugs?.[0] ?? [])
+      .flatMap((run) => run.bugs?.[0] ?? [])
       .filter((bug, at, all) => all.indexOf(bug) === at && changeOf(bug)?.wrong),
   );
 </script>

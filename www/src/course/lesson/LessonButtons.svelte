@@ -5,7 +5,7 @@
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
   import Icon from "../../ui/Icon.svelte";
-  import Lazy from "../../ui/Lazy.svelte";
+  import LazyComponent from "../../ui/LazyComponent.svelte";
   import { isTimed } from "../clips/clip-playback.svelte";
   import { durationOf } from "../clips/timing";
   import type { Lesson } from "./lesson.svelte";
@@ -127,11 +127,7 @@
         <Icon name={icon} size={16} /><span>{name}</span>
       </button>
       {#if mode !== "question"}
-        <Lazy load={() => import("./Scrubber.svelte")}>
-          {#snippet children({ default: Scrubber })}
-            {#if player.clip}<Scrubber {lab} {player} clip={player.clip} />{/if}
-          {/snippet}
-        </Lazy>
+        <LazyComponent load={() => import("./Scrubber.svelte")} {lab} {player} />
       {/if}
     {/if}
     {@render controls()}

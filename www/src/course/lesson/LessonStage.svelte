@@ -24,22 +24,6 @@
   import { parseAnswer, plainText } from "./parse-text";
   import StepFigure from "./StepFigure.svelte";
 
-  /** What a lesson's step leaves out for now, although its parts are introduced. */
-  type Concealment = {
-    /** The name of a host. Whatever it does not know is hidden. */
-    viewpoint: string | null;
-    /** Hides whatever would give away the answer to an open question. */
-    spoilers: boolean;
-    /** Hides even the timers that are running out. */
-    timers: boolean;
-  };
-
-  const NO_CONCEALMENT: Concealment = {
-    viewpoint: null,
-    spoilers: false,
-    timers: false,
-  };
-
   type Props = {
     lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "dismiss">;
     view: StageView;
@@ -63,7 +47,12 @@
     litHosts?: ReadonlySet<Host>;
     /** What the step's text names. */
     subject?: Subject;
-    concealed?: Concealment;
+    /** The name of a host. Whatever it does not know is hidden. */
+    viewpoint?: string | null;
+    /** Hides whatever would give away the answer to an open question. */
+    hidesSpoilers?: boolean;
+    /** Hides even the timers that are running out. */
+    hidesTimers?: boolean;
     /** Called before the selection changes. Returns false to keep it as it is. */
     onpick?: (selection: Selection) => boolean;
   };
@@ -81,7 +70,9 @@
     actionSlot,
     litHosts,
     subject = NO_SUBJECT,
-    concealed = NO_CONCEALMENT,
+    viewpoint = null,
+    hidesSpoilers = false,
+    hidesTimers = false,
     onpick,
   }: Props = $props();
 
@@ -92,7 +83,6 @@
   let stageSlot = $state.raw<HTMLElement>();
   let treeHeight = $state(0);
 
-  const { viewpoint, spoilers: hidesSpoilers, timers: hidesTimers } = $derived(concealed);
   const hasActions = $derived(allowed?.length !== 0);
   const hasCalls = $derived(parts.has("calls"));
   const highlighted = $derived(actions?.highlighted ?? litHosts);
@@ -116,7 +106,7 @@
   const stageLabels = $derived(
     hasCalls ? new Map([...hostLabels].filter(([host]) => sidOf(host) !== null)) : hostLabels,
   );
-  const overlay = $derived(overlayOf({ parts, labels: stageLabels }));
+  const overlay = $derived(overlayOf(parts, stageLabels));
 
   async function loadActions(): Promise<typeof import("../../lab/actions")> {
     const module = await import("../../lab/actions");

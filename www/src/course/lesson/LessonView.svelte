@@ -49,12 +49,11 @@
   /** On a projector, the lecture has the controls, and projected.css changes the layout. */
   const projection = $derived(presentation?.isProjected ? presentation : undefined);
 
-  const { step, shown: setting, mode, player, explanation } = $derived(lesson);
+  const { step, shown: setting, mode, player, explanation, fill } = $derived(lesson);
   const section = $derived(
     sectionOf(lesson.content.texts[currentLanguage()], step.name) ?? lesson.section,
   );
   const passage = $derived(shownPassage(lesson, section));
-  const fill = $derived(lesson.practice?.fill ?? ((text: string) => text));
   const isPlaying = $derived(player.busy || player.isReviewing);
   const isAsking = $derived(mode === "question" && !isPlaying);
   const parts = $derived.by((): ReadonlySet<Part> => {
@@ -231,7 +230,7 @@
   data-seeking={lesson.seeking || undefined}
   {@attach projection && markAncestor("main", "lesson")}
 >
-  <div class="top"><StepText {lesson} {section} {passage} {fill} /></div>
+  <div class="top"><StepText {lesson} {section} {passage} /></div>
   <div
     class={[
       "middle",
@@ -286,11 +285,9 @@
           {parts}
           labels={isAtRest ? passage.labels.map(fill) : []}
           violations={isViolated ? lab.stepPicture?.broken : undefined}
-          concealed={{
-            viewpoint,
-            spoilers: isAsking,
-            timers: timers === "none",
-          }}
+          {viewpoint}
+          hidesSpoilers={isAsking}
+          hidesTimers={timers === "none"}
           {allowed}
           {actionSlot}
         />
@@ -337,7 +334,7 @@
         {#if isViolated}
           <LazyComponent load={() => import("./Violation.svelte")} {lab} />
         {/if}
-        <StepAside {lab} {lesson} {section} {passage} {fill} {ending} briefTask={!projection} />
+        <StepAside {lab} {lesson} {section} {passage} {ending} briefTask={!projection} />
         {#if rules.length > 0 && !lesson.seeking}
           <LazyComponent
             load={() => import("./StepRule.svelte")}
@@ -351,11 +348,7 @@
         {/if}
         {#if panel && !lesson.seeking}
           {#key panel}
-            <Lazy load={() => import("./SidePanel.svelte")}>
-              {#snippet children({ default: SidePanel })}
-                {#if panel}<SidePanel {lab} {panel} onshow={show} />{/if}
-              {/snippet}
-            </Lazy>
+            <LazyComponent load={() => import("./SidePanel.svelte")} {lab} {panel} onshow={show} />
           {/key}
         {/if}
       </div>

@@ -4,15 +4,14 @@
   import { t } from "../../i18n/t.svelte";
   import type { LabView } from "../../engine/model/api";
   import TickSlider from "../clips/TickSlider.svelte";
-  import type { ClipPlayer, LessonClip } from "./clip-player.svelte";
+  import type { ClipPlayer } from "./clip-player.svelte";
 
-  // The clip becomes null just before this component is removed.
-  let { lab, player, clip }: { lab: LabView; player: ClipPlayer; clip: LessonClip | null } =
-    $props();
+  let { lab, player }: { lab: LabView; player: ClipPlayer } = $props();
 
   const ticks = $derived.by(() => {
+    const { clip, captions } = player;
+    // The clip becomes null just before this component is removed.
     if (!clip) return [];
-    const { captions } = player;
     const positions = new Set([clip.from, ...captions.map(({ position }) => position), clip.to]);
     return [...positions].map((position) => {
       const caption = captions.find((one) => one.position === position);

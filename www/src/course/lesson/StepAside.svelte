@@ -19,13 +19,13 @@
     /** The step's section and the passage to show, in the user's language. */
     section: Section;
     passage: Passage;
-    fill: (text: string) => string;
     ending?: SvelteSnippet<[notes: SvelteSnippet]> | undefined;
     /** True if the lesson's row of buttons has the task's hints. */
     briefTask: boolean;
   };
-  let { lab, lesson, section, passage, fill, ending, briefTask }: Props = $props();
+  let { lab, lesson, section, passage, ending, briefTask }: Props = $props();
 
+  const { fill } = $derived(lesson);
   const { znode, code } = $derived(lesson.passage);
   const exam = $derived(replyOf(section, "exam"));
 </script>

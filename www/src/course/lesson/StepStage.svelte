@@ -29,7 +29,6 @@
 
   const { step, shown: setting, mode, player, passage } = $derived(lesson);
   const { path, figure } = $derived(setting);
-  const fill = $derived(lesson.practice?.fill ?? ((text: string) => text));
   const isOutdated = $derived(
     lesson.seeking && (step.is === "task" || lesson.hasNewRun || lesson.showsVariant),
   );
@@ -69,7 +68,7 @@
   <LessonStage
     {...stage}
     {lab}
-    path={path && fill(path)}
+    path={path && lesson.fill(path)}
     {figure}
     arrangement={setting.arrangement}
     outdated={isOutdated}

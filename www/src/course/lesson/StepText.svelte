@@ -12,12 +12,12 @@
     /** The step's section and the passage to show, in the user's language. */
     section: Section;
     passage: Passage;
-    fill: (text: string) => string;
   };
-  let { lesson, section, passage, fill }: Props = $props();
+  let { lesson, section, passage }: Props = $props();
 
   const { step, choice, answer, explained, mode, showsVariant, showsMistake } = $derived(lesson);
   const isCorrect = $derived(lesson.solved || (explained && choice !== null && choice === answer));
+  const { fill } = $derived(lesson);
   const labelFor = (key: string | null): string => fill(labelOf(section.items, key));
   const verdict = $derived.by(() => {
     if (lesson.isRepeated) return t("lesson.repeatedStep");

@@ -1,7 +1,6 @@
 // Chooses the width of the column beside the servers or logs. Consecutive steps with the same
 // picture share one width, so that the picture stays in place.
 import { type Setting, settingAt } from "./layout";
-import { factsOf } from "./script-facts";
 import { type LessonContent, PRACTICE } from "./steps";
 import type { Passage } from "./parse-text";
 
@@ -26,7 +25,7 @@ export function columnsOf({ texts, steps, runs }: LessonContent): Map<Passage, C
     for (const reply of [undefined, ...section.replies.filter(({ kind }) => kind === "why")]) {
       const passage = reply ?? section;
       const setting = settingAt(texts.en, section.name, reply);
-      const { hosts } = factsOf(runs.get(setting.run));
+      const hosts = runs.get(setting.run)?.hosts;
       const picture =
         section.name === PRACTICE ? PRACTICE : [setting.figure ?? setting.view, hosts].join();
       if (groups.at(-1)?.picture !== picture) groups.push({ picture, needs: new Map() });

@@ -6,16 +6,10 @@ import { t } from "../../i18n/t.svelte";
 import { flag } from "../../stage/pieces/chip";
 import { calloutNote } from "../../stage/ensemble/callout";
 import type { StagePart } from "../../stage/ensemble/detail-levels";
-import type { Note } from "../../stage/ensemble/notes";
 import type { Overlay } from "../../stage/ensemble/scene-items";
 import { oncePer } from "../../ui/once-per";
 import { type Part, showsTimers } from "./directives";
 import { showsMessage } from "./playback-pace";
-
-export type Disclosure = {
-  parts: ReadonlySet<Part>;
-  labels: ReadonlyMap<Host, string>;
-};
 
 const NO_CLIENTS: ClientFrame[] = [];
 /** The part of a lesson that reveals each part of the stage. */
@@ -101,27 +95,22 @@ export function disclose(picture: Picture, parts: ReadonlySet<Part>, timed = tru
   };
 }
 
-export const overlayOf = (disclosure: Disclosure): Overlay => ({
-  notes: (host, notes, { width }, picture) => notesOf(host, notes, width, picture, disclosure),
+export const overlayOf = (
+  parts: ReadonlySet<Part>,
+  labels: ReadonlyMap<Host, string>,
+): Overlay => ({
+  notes(host, notes, { width }, { servers }) {
+    const text = labels.get(host);
+    const up = servers.find(({ sid }) => serverHost(sid) === host)?.up;
+    const accepted = up && parts.has("accepted-epoch") && `acceptedEpoch ${up.epochs.accepted}`;
+    const round = up && parts.has("rounds") && t("lesson.round", { round: Number(up.round) });
+    return [
+      ...(text ? [calloutNote(text, width)] : []),
+      ...(accepted ? [{ topic: "accepted-epoch", forms: [flag(accepted, "neutral")] }] : []),
+      ...(round ? [{ topic: "round", forms: [flag(round, "neutral")] }] : []),
+      ...notes.filter(
+        ({ spoiler, topic }) => !spoiler || topic === "violation" || parts.has("flags"),
+      ),
+    ];
+  },
 });
-
-function notesOf(
-  host: Host,
-  notes: readonly Note[],
-  width: number,
-  { servers }: Picture,
-  { parts, labels }: Disclosure,
-): Note[] {
-  const text = labels.get(host);
-  const up = servers.find(({ sid }) => serverHost(sid) === host)?.up;
-  const accepted = up && parts.has("accepted-epoch") && `acceptedEpoch ${up.epochs.accepted}`;
-  const round = up && parts.has("rounds") && t("lesson.round", { round: Number(up.round) });
-  return [
-    ...(text ? [calloutNote(text, width)] : []),
-    ...(accepted ? [{ topic: "accepted-epoch", forms: [flag(accepted, "neutral")] }] : []),
-    ...(round ? [{ topic: "round", forms: [flag(round, "neutral")] }] : []),
-    ...notes.filter(
-      ({ spoiler, topic }) => !spoiler || topic === "violation" || parts.has("flags"),
-    ),
-  ];
-}

@@ -119,6 +119,9 @@ export class Lesson {
     const lookUp = (name: string) => (picture ? hostNamed(name, picture) : undefined);
     return drawnProse(practice, this.#practice.fill, lookUp);
   });
+  /** Replaces the placeholders in a text of the open practice problem. */
+  readonly fill = (text: string): string => this.#practice?.fill(text) ?? text;
+
   /** The setting of the picture. A replay looks like the first playback. */
   get shown(): Setting {
     return (this.player.isReviewing && this.#clipSetting) || this.setting;

@@ -23,5 +23,3 @@ export type AnalyzedScript = {
   /** The line of each `goal`, counted from 1. */
   goals?: Readonly<Record<string, number>>;
 };
-
-export const factsOf = (run: AnalyzedScript | undefined): AnalyzedScript => run ?? { script: "" };

@@ -15,8 +15,7 @@ export function stepSubject(lesson: Lesson, focus: Focus): Subject {
   const feedback = lesson.attempt?.feedbackIn(lesson.section);
   const { heading, body } = feedback ?? shownPassage(lesson, lesson.section);
   const points = feedback ? [...feedback.extras, ...feedback.items] : [];
-  const fill = lesson.practice?.fill ?? ((text: string) => text);
-  const texts = [heading, ...points, ...body.split("\n")].map(fill);
+  const texts = [heading, ...points, ...body.split("\n")].map(lesson.fill);
   const named = subjectOf(texts.flatMap((text) => namesIn(partsIn(lesson.prose, text))));
   return withFocusInView(named, focus);
 }

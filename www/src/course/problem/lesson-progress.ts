@@ -7,7 +7,7 @@ import type { LessonTexts } from "../lesson/steps";
 
 export function progressOf(lesson: Lesson, texts: LessonTexts): Progress {
   const { content, practice, player, step } = lesson;
-  const plain = (text = ""): string => plainText(practice?.fill(text) ?? text);
+  const plain = (text = ""): string => plainText(lesson.fill(text));
 
   const outline = (practice ? [step] : content.steps).map(({ name }): OutlineStep => {
     const section = sectionOf(texts[currentLanguage()], name);

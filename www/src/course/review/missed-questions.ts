@@ -3,7 +3,6 @@ import { type Language, LANGUAGES } from "../../i18n/language";
 import { isLesson, type LessonId, loadLesson } from "../lesson/catalogue";
 import { isFormerName, loadFirstEdition } from "../lesson/first-edition";
 import { labelOf, replyOf, sectionOf } from "../lesson/parse-text";
-import { factsOf } from "../lesson/script-facts";
 import { loadShortVersion } from "../lesson/short-version";
 import type { LessonContent } from "../lesson/steps";
 
@@ -34,7 +33,7 @@ export async function loadMissed(
   const { texts, runs, steps = [] } = content ?? {};
 
   const run = runs?.get(steps.find(({ name }) => name === part)?.run ?? "");
-  const correct = factsOf(run).questions?.[part]?.correct ?? null;
+  const correct = run?.questions?.[part]?.correct ?? null;
 
   const inLanguage = (language: Language): Missed | null => {
     if (former) {

@@ -2,6 +2,7 @@
 import type { Phase, Sid } from "../../../engine/types";
 import { serverHost } from "../../../engine/model/hosts";
 import type { BranchRecord } from "../../../engine/model/record/branch-record";
+import { PHASES } from "../zab-phases";
 
 export type PhaseMessage = { kind: string; toLeader: boolean };
 
@@ -12,12 +13,7 @@ export function messagesByPhase(
   follower: Sid,
   leader: Sid,
 ): Map<Phase, PhaseMessage[]> {
-  const groups = new Map<Phase, PhaseMessage[]>([
-    ["Election", []],
-    ["Discovery", []],
-    ["Synchronization", []],
-    ["Broadcast", []],
-  ]);
+  const groups = new Map<Phase, PhaseMessage[]>(PHASES.map((phase) => [phase, []]));
 
   const hosts = [follower, leader].map(serverHost);
   const phaseBefore: Phase[] = ["Election"];
