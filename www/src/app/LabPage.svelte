@@ -319,20 +319,19 @@
 {/if}
 
 {#if workspace.dialog}
-  <Lazy load={() => import("./dialogs/Dialogs.svelte")} onclose={() => (workspace.dialog = null)}>
-    {#snippet children({ default: Dialogs })}
-      <Dialogs
-        {lab}
-        {settings}
-        {workspace}
-        name={launcher.name}
-        storyAddress={launcher.screenAddress}
-        viewElement={workbench?.viewElement()}
-        onstart={start}
-        {onopened}
-      />
-    {/snippet}
-  </Lazy>
+  <LazyComponent
+    load={() => import("./dialogs/Dialogs.svelte")}
+    isDialog
+    {lab}
+    {settings}
+    {workspace}
+    name={launcher.name}
+    storyAddress={launcher.screenAddress}
+    viewElement={workbench?.viewElement()}
+    onstart={start}
+    {onopened}
+    onclose={() => (workspace.dialog = null)}
+  />
 {/if}
 
 <style>

@@ -16,7 +16,8 @@ import {
   storedView,
 } from "../engine/model/storage/restore-after-reload.svelte";
 import { sweepIn } from "../lab/what-if/sweep-query";
-import { type Guide, openAddress } from "../manual/open-address";
+import { openAddress } from "../manual/open-address";
+import type { OpenScenario } from "../manual/open-scenario";
 import { type Example, type ExampleName, EXAMPLES } from "./example-runs";
 
 /** Marks a history entry whose address has been opened, so that the saved run continues it. */
@@ -29,7 +30,7 @@ const pathInUrl = (): string => window.location.hash.replace(/\?.*/, "");
 
 export class Launcher {
   readonly #lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "refuse">;
-  #guide = $state.raw<Guide | null>(null);
+  #guide = $state.raw<OpenScenario | null>(null);
   #ownStory = $state.raw<(OpenStory & { run: number }) | null>(null);
   #example = $state.raw<{ name: ExampleName; run: number } | null>(null);
   #failedAddress = $state<string | null>(null);
@@ -63,7 +64,7 @@ export class Launcher {
   }
 
   /** The scenario of the current run. */
-  get guide(): Guide | null {
+  get guide(): OpenScenario | null {
     return this.#guide?.run === this.#lab.runs ? this.#guide : null;
   }
 

@@ -2,17 +2,14 @@
 import type { LabWith } from "../engine/model/api";
 import type { OpenScenario } from "./open-scenario";
 
-/** A run with a text that leads through it. */
-export type Guide = OpenScenario;
-
 /**
- * Returns the guide if there is one, or else whether a run was opened. On failure, `lab.problem` has the reason.
- * Rejects if the code or the text cannot be downloaded.
+ * Returns the scenario if there is one, or else whether a run was opened. On failure,
+ * `lab.problem` has the reason. Rejects if the code or the text cannot be downloaded.
  */
 export async function openAddress(
   lab: LabWith<"player" | "edits" | "opener" | "select" | "refuse">,
   address: string,
-): Promise<Guide | boolean> {
+): Promise<OpenScenario | boolean> {
   if (address.startsWith("#/scenario/")) {
     const module = await lab.opener.unlessSuperseded(import("./open-scenario"));
     return (await module?.openScenario(lab, address)) ?? false;

@@ -7,7 +7,6 @@ import { storyAt, SWEEP_SCREEN } from "../course/stories/stories";
 import { currentId } from "../ui/old-ids";
 import { ENTRIES, type Entry } from "./index-entries";
 import { loadTopicTexts } from "./load-scenario-texts";
-import { isReplicationStep } from "./replication";
 import type { ScenarioText } from "../course/stories/scenario-text";
 import {
   commandOf,
@@ -19,6 +18,7 @@ import {
 import { scriptOf } from "./scripts";
 import type { ScenarioSource } from "../course/story-player/fix-comparison";
 import { ScreenPlayer } from "../course/story-player/screen-player.svelte";
+import type { Frame } from "../engine/types";
 
 export type OpenScenario = {
   scenario: Scenario;
@@ -141,3 +141,9 @@ async function findStart(
   }
   return null;
 }
+
+/** True if a step only carries a request through the servers, and violates no invariant. */
+export const isReplicationStep = ({ narration, broken }: Frame): boolean =>
+  broken.length === 0 &&
+  narration.length > 0 &&
+  narration.every(({ subject }) => subject === "Request" || subject === "Broadcast");

@@ -22,6 +22,7 @@
     onstart: (setup: Example) => void;
     /** Called when another run has been opened. */
     onopened: () => void;
+    onclose: () => void;
   };
   let {
     lab,
@@ -32,11 +33,8 @@
     viewElement,
     onstart,
     onopened,
+    onclose,
   }: Props = $props();
-
-  function onclose(): void {
-    workspace.dialog = null;
-  }
 </script>
 
 {#if workspace.dialog === "editor"}

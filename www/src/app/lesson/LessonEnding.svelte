@@ -6,7 +6,7 @@
   import ItemList from "../../course/map/ItemList.svelte";
   import { ITEMS } from "../../course/outline/course-order";
   import SmallCards from "../../course/stories/SmallCards.svelte";
-  import { storiesOfLesson } from "../../manual/lesson-stories";
+  import { relatedToLesson } from "../../manual/scenarios";
   import RelatedScenarios from "../../manual/RelatedScenarios.svelte";
   import ChapterProgress from "./ChapterProgress.svelte";
   import Recap from "./Recap.svelte";
@@ -23,7 +23,7 @@
 <div class="ending">
   <Recap {lesson} />
   <ChapterProgress {lesson} />
-  <SmallCards ids={storiesOfLesson(lesson)} />
+  <SmallCards ids={relatedToLesson(lesson).map(({ id }) => id)} />
   {#if items.length > 0}<ItemList {items} />{/if}
   <div class="folded">
     {@render notes()}

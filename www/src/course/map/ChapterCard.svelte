@@ -9,15 +9,19 @@
   import { cardOf, type Chapter } from "../lesson/catalogue";
   import { doneItems } from "../outline/course-order";
   import { seenStories } from "../stories/seen-stories";
-  import { STORY_CARDS, storyCardOf } from "../stories/story-cards";
-  import { storiesOfChapter } from "./chapter-stories";
+  import { STORY_CARDS } from "../stories/story-cards";
+  import { TOUR } from "../stories/stories";
   import ItemList from "./ItemList.svelte";
 
   let { chapter, ...list }: { chapter: Chapter } & ComponentProps<typeof ItemList> = $props();
 
   const minutes = $derived(chapter.lessons.reduce((sum, id) => sum + cardOf(id).minutes, 0));
-  const storyIds = $derived(list.detailed ? [] : storiesOfChapter(chapter.lessons, STORY_CARDS));
-  const stories = $derived(storyIds.flatMap((id) => storyCardOf(id) ?? []));
+  /** A story belongs to the chapter of its lesson. The tour comes before all chapters. */
+  const stories = $derived(
+    chapter.lessons.flatMap((id) =>
+      STORY_CARDS.filter(({ lesson, scenario }) => lesson === id && scenario !== TOUR),
+    ),
+  );
   const seen = $derived(stories.filter(({ scenario }) => seenStories().includes(scenario)));
   const lessons = $derived(list.items.filter(({ kind }) => kind === "lesson"));
   const exercises = $derived(list.items.filter(({ kind }) => kind !== "lesson"));

@@ -40,18 +40,16 @@ async function errorOf(response: Response): Promise<LiveError> {
 /** Paths are relative to `/live/`. Every method rejects with a `LiveError`. */
 export class LiveApi {
   readonly #token: string;
-  readonly #base: string;
 
-  constructor(token: string, base = "/live/") {
+  constructor(token: string) {
     this.#token = token;
-    this.#base = base;
   }
 
   /** Returns a successful response. */
   async request(path: string, init: RequestInit = {}): Promise<Response> {
     const headers = new Headers(init.headers);
     headers.set("Authorization", `Bearer ${this.#token}`);
-    const response = await fetch(this.#base + path, {
+    const response = await fetch(`/live/${path}`, {
       ...init,
       headers,
       cache: "no-store",

@@ -27,6 +27,17 @@
   const source = $derived(item.is === "run" && !sweepIn(item.source) ? item.source : null);
 </script>
 
+{#snippet option(field: "handout" | "join")}
+  <label class="checkbox">
+    <input
+      type="checkbox"
+      checked={item[field] === true}
+      onchange={({ currentTarget }) => set({ [field]: currentTarget.checked || undefined })}
+    />
+    {t(`playlist.field.${field}`)}
+  </label>
+{/snippet}
+
 <div class="playlist-stack">
   {#if "title" in item}
     <label class="field">
@@ -87,24 +98,10 @@
       ></textarea>
     </label>
     {#if use === "lecture" && isText}
-      <label class="checkbox">
-        <input
-          type="checkbox"
-          checked={item.handout === true}
-          onchange={({ currentTarget }) => set({ handout: currentTarget.checked || undefined })}
-        />
-        {t("playlist.field.handout")}
-      </label>
+      {@render option("handout")}
     {/if}
     {#if use === "lecture" && itemAddress(item)}
-      <label class="checkbox">
-        <input
-          type="checkbox"
-          checked={item.join === true}
-          onchange={({ currentTarget }) => set({ join: currentTarget.checked || undefined })}
-        />
-        {t("playlist.field.join")}
-      </label>
+      {@render option("join")}
     {/if}
   {/if}
   <div class="playlist-row playlist-form">

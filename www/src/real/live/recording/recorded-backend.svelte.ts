@@ -94,18 +94,19 @@ export class RecordedBackend implements RunBackend, Replay {
   #wasCurrent = false;
   #redraw: ReturnType<typeof setTimeout> | undefined;
 
-  readonly #mode: ReplayMode = $derived.by(() => {
+  readonly mode: ReplayMode = $derived.by(() => {
     if (this.#isOpening) return "present";
     if (this.#cursor.branch !== 0) return "simulated";
     if (this.#isFile) return "file";
     return this.#cursor === this.#present ? "present" : "past";
   });
 
-  readonly #hasSteps = $derived.by(() => (this.#run.branches.record(0)?.length ?? 0) > 1);
+  /** True if there is a past to show. */
+  readonly hasSteps: boolean = $derived.by(() => this.steps > 0);
 
   readonly #outline = $derived.by(() => this.#run.outline);
 
-  readonly #ticks = $derived.by(() => {
+  readonly ticks: Replay["ticks"] = $derived.by(() => {
     const { branch } = this.#cursor;
     const end = branch === 0 ? this.steps : this.#run.branches.shared(0, branch);
     return ticksOf(this.markers, this.#state.timeline.phases, this.firstStep, end);
@@ -121,20 +122,12 @@ export class RecordedBackend implements RunBackend, Replay {
     if (servers) this.#run.showClient = (client) => servers.showClient(client);
   }
 
-  get mode(): ReplayMode {
-    return this.#mode;
-  }
-
   get atPresent(): boolean {
-    return this.#mode === "present";
+    return this.mode === "present";
   }
 
   get unchecked(): readonly string[] {
     return this.#run.view?.unchecked ?? [];
-  }
-
-  get ticks(): Replay["ticks"] {
-    return this.#ticks;
   }
 
   get realServers(): RealServers | null {
@@ -203,11 +196,6 @@ export class RecordedBackend implements RunBackend, Replay {
   /** True if there is a simulated branch. */
   get hasBranches(): boolean {
     return this.#state.timeline.lanes.length > 1;
-  }
-
-  /** True if there is a past to show. */
-  get hasSteps(): boolean {
-    return this.#hasSteps;
   }
 
   get stop(): Stop | null {
@@ -424,7 +412,7 @@ export class RecordedBackend implements RunBackend, Replay {
   /** Moves to the last recorded step, and follows the real servers from there. */
   #moveToPresent(): void {
     const { playback } = this.#state;
-    const position = (this.#run.branches.record(0)?.length ?? 1) - 1;
+    const position = this.steps;
     playback.pause();
     this.#present = { branch: 0, position, fraction: 0 };
     playback.move(this.#present);
