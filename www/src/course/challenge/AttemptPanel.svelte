@@ -34,11 +34,7 @@
 />
 {#if isBeforeStart}
   <p class="muted">{t("challenge.beforeStart")}</p>
-  <button
-    class="button large"
-    data-to-start
-    onclick={() => lab.player.seekPosition(attempt.task.position)}
-  >
+  <button class="button large" onclick={() => lab.player.seekPosition(attempt.task.position)}>
     {t("challenge.toStart")}
   </button>
 {/if}
@@ -51,7 +47,7 @@
     onsolution={() => void challenge.playScript(attempt.task)}
   >
     {#if !hasBug}
-      <button class="button large" data-impossible onclick={claimImpossible}>
+      <button class="button large" onclick={claimImpossible}>
         {t("challenge.impossible")}
       </button>
       <p class="text-danger objection" role="status">

@@ -48,7 +48,7 @@
       </button>
     {/if}
     {#if restart}
-      <button class="button quiet" data-again onclick={() => void challenge.start()}>
+      <button class="button quiet" onclick={() => void challenge.start()}>
         {restart}
       </button>
     {/if}

@@ -9,7 +9,7 @@
   const ids = $derived(violations.map(({ invariant }) => invariant));
 </script>
 
-<details data-violated>
+<details>
   <summary>{t("challenge.violated", { count: ids.length })}</summary>
   {#each ids as id (id)}
     <p><b class="text-danger">{id}</b> {describeInvariant(id)}</p>

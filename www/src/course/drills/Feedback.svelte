@@ -42,7 +42,7 @@
   }
 </script>
 
-<section class="drill-card drill-feedback" data-right={isRight}>
+<section class="drill-card drill-feedback">
   <div id={verdictId}>
     <h2 class={["drill-row", { "text-ok": isRight }]}>
       {#if isRight}<Icon name="check" size={22} />{/if}

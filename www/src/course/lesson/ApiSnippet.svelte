@@ -31,7 +31,7 @@
     {#snippet children(snippets)}
       {const shown = $derived(snippets.find((one) => one.language === language) ?? snippets[0])}
       {#if shown}
-        <div class="boxed" data-snippet={name} {@attach markAncestor(".aside", "snippet")}>
+        <div class="boxed" {@attach markAncestor(".aside", "snippet")}>
           <div class="tabs">
             <Tabs
               label={t("lesson.code")}

@@ -81,7 +81,7 @@
 
 {#snippet secondButton()}
   {#if lesson.solved && !standalone}
-    <button class="button large" data-answer-again onclick={guarded(() => lesson.answerAgain())}>
+    <button class="button large" onclick={guarded(() => lesson.answerAgain())}>
       {t("lesson.restart")}
     </button>
   {:else if lesson.showsMistake && lesson.variant}
@@ -119,7 +119,6 @@
       {const { icon, name } = $derived(clipButton())}
       <button
         class="button quiet"
-        data-replay={!isPlaying || undefined}
         data-pause={isPlaying || undefined}
         aria-label={name}
         onclick={() => (isPlaying ? lab.player.toggle() : player.replay())}
@@ -135,11 +134,7 @@
   {#if lesson.isRepeated}
     <div class="main">
       {#if mode === "question"}
-        <button
-          class="button large"
-          data-answer-again
-          onclick={guarded(() => lesson.answerAgain())}
-        >
+        <button class="button large" onclick={guarded(() => lesson.answerAgain())}>
           {t("lesson.answerAgain")}
         </button>
       {/if}

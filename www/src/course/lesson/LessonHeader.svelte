@@ -57,7 +57,7 @@
       {const [at, all] = $derived([lesson.at + 1, lesson.content.steps.length])}
       {#if route}<a class="button quiet lab" href={route.href}>{route.label}</a>{/if}
       {#if open.id !== LESSONS[0]}
-        <button class="button quiet lab" data-open-lab onclick={onlab}>
+        <button class="button quiet lab" onclick={onlab}>
           <Icon name="search" size={16} />{t("story.lookCloser")}
         </button>
       {/if}

@@ -368,7 +368,6 @@
       {#if offeredRules.length > 0}
         <button
           class="button quiet"
-          data-show-rule
           aria-expanded={showsRules}
           onclick={() => rememberRules((showsRules = !showsRules))}
         >

@@ -8,7 +8,7 @@
   let { current }: { current: Phase | undefined } = $props();
 </script>
 
-<ol class="plain-list" aria-label={t("lesson.phases.all")} data-phases>
+<ol class="plain-list" aria-label={t("lesson.phases.all")}>
   {#each PHASES as phase, index (phase)}
     <li
       aria-current={phase === current ? "step" : undefined}

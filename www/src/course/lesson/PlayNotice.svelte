@@ -54,7 +54,7 @@
 >
   <div class="action-slot" bind:this={actionSlot}></div>
   {#if skipsFrom_us !== null}
-    <p class="pill" data-fast-forward>
+    <p class="pill">
       <Icon name="end" size={16} />
       {t("lesson.skipping", {
         time: formatSeconds(Math.max(0, (lab.picture?.at_us ?? 0) - skipsFrom_us), 1),

@@ -146,7 +146,7 @@
   {/if}
   <!-- Below the buttons, so that they stay in place between turns. -->
   <div role="status">
-    {#if isUnfinished}<p data-unfinished>{unfinished}</p>{/if}
+    {#if isUnfinished}<p>{unfinished}</p>{/if}
   </div>
   {#if !brief}<TaskHelp {attempt} {onsolution} />{/if}
   <div class="hints" aria-live="polite">

@@ -26,7 +26,7 @@
 <Lazy load={() => loadMissed(lesson, part, choice, prefersShort)}>
   {#snippet children(languages)}
     {const missed = $derived(languages[currentLanguage()])}
-    <article class="course-card" data-missed={part}>
+    <article class="course-card">
       {#if isLesson(lesson)}
         <p class="source muted">
           <a href="#/lesson/{lesson}/{missed?.isShort ? `${SHORT}/` : ''}{part}">

@@ -86,11 +86,11 @@
         <h1><a href="#/lesson/{topic}">{topicTitle(topic)}</a></h1>
       {/if}
       {#if number !== null}
-        <span class="muted" data-problem-number>
+        <span class="muted">
           {t("practice.number", { number, all: ROUND_LENGTH })}
         </span>
       {/if}
-      <button class="button quiet" data-skip-problem onclick={advance}>{t("practice.skip")}</button>
+      <button class="button quiet" onclick={advance}>{t("practice.skip")}</button>
     </div>
     <div class="practice-problem" tabindex="-1" bind:this={area}>
       <ScoredProblem {settings} {topic} {seed} {onscored} {onward} />

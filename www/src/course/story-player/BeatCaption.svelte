@@ -21,7 +21,7 @@
 </script>
 
 {#if player.skip}
-  <p class="pill" data-fast-forward><Icon name="end" size={16} />{noticeOf(player.skip)}</p>
+  <p class="pill"><Icon name="end" size={16} />{noticeOf(player.skip)}</p>
 {:else if player.caption}
   <p class="caption" data-caption>
     <ScreenProse parts={player.caption} picture={lab.stepPicture} />

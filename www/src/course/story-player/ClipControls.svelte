@@ -33,7 +33,6 @@
 <button
   class="button quiet"
   aria-label={button.name}
-  data-replay={!isPlayable || undefined}
   data-pause={isPlayable || undefined}
   {onclick}
 >

@@ -21,7 +21,7 @@
   let { tone, title, text = "", verbatim = false, icon, children }: Props = $props();
 </script>
 
-<section class="banner {tone} flex-row" aria-label={title} data-banner={tone}>
+<section class="banner {tone} flex-row" aria-label={title}>
   {#if icon}<Icon name={icon} size={16} />{:else}<span class="light"></span>{/if}
   <p role={tone === "past" ? undefined : "status"}>
     <b>{title}</b>

@@ -74,7 +74,7 @@
   });
 </script>
 
-<section class="playlist-card marking-class" tabindex="-1" data-marks>
+<section class="playlist-card marking-class" tabindex="-1">
   <h2 dir="auto">{title}</h2>
   <AssignmentVersions {assignment} {assignments} />
   {#if lockedBy}

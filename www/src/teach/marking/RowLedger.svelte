@@ -48,7 +48,7 @@
   }
 </script>
 
-<section class="playlist-card marking-ledger" data-ledger>
+<section class="playlist-card marking-ledger">
   <div class="playlist-row">
     <h2 class="playlist-grow" aria-live="polite">{t("rows.count", { count: entries.length })}</h2>
     <button class="button" onclick={save}>

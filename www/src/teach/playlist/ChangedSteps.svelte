@@ -38,7 +38,7 @@
 </script>
 
 {#if changes.length > 0}
-  <details open={onchange !== undefined} data-changed-steps>
+  <details open={onchange !== undefined}>
     <summary>{t("lecture.changed", { minutes: extraMinutes(added, asked) })}</summary>
     {#each changes as change (change.index)}
       {const text = $derived(change.content.texts[currentLanguage()])}

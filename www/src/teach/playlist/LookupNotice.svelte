@@ -9,7 +9,7 @@
     playlist.items.some(({ is }) => kinds.includes(is));
 </script>
 
-<div class="playlist-lookup" data-lookup>
+<div class="playlist-lookup">
   <b>{t("assignment.lookup")}</b>
   <ul>
     {#if !playlist.withheld && has("problem", "lesson", "run")}

@@ -232,7 +232,7 @@
 
 <RequestError {lab} />
 {#if lab.exercise}<ExerciseCard {lab} exercise={lab.exercise} records={false} />{/if}
-<div class="playlist-passage" aria-live="polite" data-opening={isOpening || undefined}>
+<div class="playlist-passage" aria-live="polite">
   {#if hasDiverged}
     <p class="playlist-row">
       <b>{t("playlist.diverged")}</b>
