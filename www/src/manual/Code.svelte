@@ -12,7 +12,7 @@
   };
 </script>
 
-<figure>
+<figure class="boxed">
   <figcaption class="flex-row">
     <span class="muted">{name}</span>
     <button class="button" aria-live="polite" onclick={copy}>
@@ -35,8 +35,6 @@
 <style>
   figure {
     min-width: 0;
-    border: 1px solid var(--hair);
-    border-radius: var(--r-m);
     background: var(--raised);
   }
   figcaption {

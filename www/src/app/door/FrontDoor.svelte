@@ -31,7 +31,7 @@
       {#if !viewport.phone}<div class="level">{@render levelSwitch()}</div>{/if}
       <Toy {level} reduced={settings.reduced} recorded={opensAtDoor ? firstRun : null} />
     </div>
-    <nav aria-label={t("door.onward")}>
+    <nav class="flex-row" aria-label={t("door.onward")}>
       <CourseButton />
       <p>
         <a href="#/learn/map/hour">{t("route.hour")}</a>
@@ -77,9 +77,6 @@
   }
 
   nav {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     justify-content: center;
     gap: 0 1.75rem;
   }

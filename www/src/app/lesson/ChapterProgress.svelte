@@ -18,7 +18,7 @@
   const done = $derived(items.filter((item) => item.isDone));
 </script>
 
-<p data-chapter-progress>
+<p class="flex-row" data-chapter-progress>
   <b>{t(route ? `route.${route}` : `chapter.${chapter.name}`)}</b>
   <span class="bar">
     {#each items as item (item.id)}
@@ -30,9 +30,6 @@
 
 <style>
   p {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     justify-content: center;
     gap: 0.25rem 0.75rem;
     font-size: var(--t-14);

@@ -20,7 +20,7 @@
   const items = $derived(ITEMS.filter(({ lessons }) => lastOf(lessons) === lesson));
 </script>
 
-<div class="ending">
+<div class="ending grid-column">
   <Recap {lesson} />
   <ChapterProgress {lesson} />
   <SmallCards ids={relatedToLesson(lesson).map(({ id }) => id)} />
@@ -33,8 +33,6 @@
 
 <style>
   .ending {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     gap: 0.75rem;
     font-size: var(--t-16);
   }

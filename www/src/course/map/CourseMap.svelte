@@ -52,7 +52,7 @@
     <ActivityCard activity={next} />
   {/if}
   <OtherRoutes except={offeredRoute} />
-  <div class="row">
+  <div class="row flex-row">
     <div class="segment" role="group" aria-label={t("course.paths")}>
       {#each TABS as name (name)}
         <button
@@ -90,9 +90,6 @@
     font-size: var(--t-14);
   }
   .row {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     justify-content: space-between;
     gap: 0.75rem;
   }

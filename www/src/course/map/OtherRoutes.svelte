@@ -11,7 +11,7 @@
     name === "ten-minutes" ? `#/scenario/${TOUR}` : routeAddress(name);
 </script>
 
-<nav class="muted" aria-label={t("route.list")}>
+<nav class="flex-row muted" aria-label={t("route.list")}>
   {t("route.others")}
   {#each ROUTE_NAMES.filter((name) => name !== except) as name (name)}
     <a href={addressOf(name)}>{t(`route.${name}`)}</a>
@@ -20,9 +20,6 @@
 
 <style>
   nav {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: 0 1rem;
     font-size: var(--t-14);
   }

@@ -2,7 +2,6 @@
 <script lang="ts">
   import { untrack } from "svelte";
 
-  import { t } from "../../i18n/t.svelte";
   import { nextActivity } from "../outline/next-activity";
   import { leaveRoute, type RouteName } from "../outline/short-routes";
   import ActivityCard from "./ActivityCard.svelte";
@@ -15,12 +14,4 @@
   });
 </script>
 
-<h2>{t("route.after")}</h2>
 <ActivityCard activity={next} />
-
-<style>
-  h2 {
-    margin-top: 0.5rem;
-    font-size: var(--t-20);
-  }
-</style>

@@ -41,6 +41,7 @@
       action={t(next === stops[0] ? "course.start" : "lesson.continue")}
     />
   {:else}
+    <h2>{t("route.after")}</h2>
     {#key name}<RouteEnd {name} />{/key}
   {/if}
   {#if stops.length > 1}

@@ -57,7 +57,7 @@
 </script>
 
 <div
-  class={["frame", { beside: isBeside, alone: isAlone, scrolls: viewHeight > 0 }]}
+  class={["frame flex-column", { beside: isBeside, alone: isAlone, scrolls: viewHeight > 0 }]}
   {@attach measure((measured) => (size = measured))}
 >
   {#if !isAlone}
@@ -82,10 +82,7 @@
 
 <style>
   .frame {
-    display: flex;
     flex: 1;
-    flex-direction: column;
-    min-height: 0;
   }
 
   .beside {

@@ -46,7 +46,7 @@
   });
 </script>
 
-<div class="texts">
+<div class="grid-column">
   {#each stacked as screen (screen.key)}
     {const isCurrent = $derived(screen === current && !player.isWatching)}
     <div class={["text", { reserved: !isCurrent, shown: isCurrent && player.shown }]}>
@@ -71,11 +71,6 @@
 <p id={statusId} class="visually-hidden" role="status">{announcement}</p>
 
 <style>
-  .texts {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-  }
-
   .text {
     display: grid;
     grid-area: 1 / 1;

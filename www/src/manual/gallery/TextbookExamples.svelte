@@ -14,7 +14,6 @@
 
 <style>
   p {
-    flex-wrap: wrap;
     gap: 0.5rem;
   }
 </style>

@@ -24,9 +24,3 @@
     </ul>
   {/if}
 </details>
-
-<style>
-  li {
-    overflow-wrap: anywhere;
-  }
-</style>

@@ -77,7 +77,10 @@
   }}
 />
 
-<div class={["frame", { beside: isBeside }]} {@attach measure((measured) => (size = measured))}>
+<div
+  class={["frame flex-column", { beside: isBeside }]}
+  {@attach measure((measured) => (size = measured))}
+>
   <div class="view">
     <CurrentView {lab} {view} {focus} {spotlight} onselect={select}>
       {#if lab.picture}
@@ -119,11 +122,8 @@
 
 <style>
   .frame {
-    display: flex;
     flex: 1;
-    flex-direction: column;
     min-width: 0;
-    min-height: 0;
   }
 
   .beside {

@@ -18,7 +18,7 @@
 
 <div class={["lists", { large: isLarge }]}>
   {#each quorumRows(picture, path) as { title, groups, verdict, isQuorum, owner }, row (row)}
-    <div class="list">
+    <div class="list flex-row">
       <b class="title">{title}</b>
       <div class="groups">
         {#each groups as { seats, caption, hasMajority }, index (index)}
@@ -49,9 +49,6 @@
   }
 
   .list {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     justify-content: space-between;
     gap: 0.125rem 0.5rem;
   }
