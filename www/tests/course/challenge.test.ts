@@ -40,11 +40,7 @@ beforeEach(() => {
 });
 afterEach(() => lab.dispose());
 
-async function open(id: string): Promise<{
-  challenge: Challenge;
-  onsolved: () => void;
-  finish: (command: Promise<unknown> | undefined) => Promise<void>;
-}> {
+async function open(id: string) {
   const onsolved = vi.fn();
   const content = await loadChallenge(id);
   const challenge = new Challenge(lab, content, onsolved);
@@ -54,6 +50,15 @@ async function open(id: string): Promise<{
   };
   await finish(challenge.start());
   return { challenge, onsolved, finish };
+}
+
+const attemptsOf = (id: string) =>
+  parseAttempts(readFileSync(new URL(`${id}/attempts.md`, ROOT), "utf8"));
+
+function makeMove(attempt: Challenge["attempt"], move: string): Promise<unknown> | undefined {
+  const offer = /^offer (\S+)$/.exec(move)?.[1];
+  if (offer) return attempt?.offer(offer);
+  return move === "wait" ? attempt?.wait() : lab.edits.act(move);
 }
 
 /** A harm without a heading of its own is a lost write, which the run's ending must state. */
@@ -91,7 +96,7 @@ test.each(IDS)(
 
 describe.each(idsOf("break"))("%s", (id) => {
   test("each scripted attempt gets its explanation, and a success is harmless without the bug", async () => {
-    const attempts = parseAttempts(readFileSync(new URL(`${id}/attempts.md`, ROOT), "utf8"));
+    const attempts = attemptsOf(id);
     const { challenge, onsolved, finish } = await open(id);
     const { conditions } = challenge.step as Task;
     const names = conditions.map(({ name }) => name);
@@ -107,10 +112,7 @@ describe.each(idsOf("break"))("%s", (id) => {
       expect(attempt?.outcome).toBeNull();
       for (const move of moves) {
         if (attempt?.isOver) break;
-        const offer = /^offer (\S+)$/.exec(move)?.[1];
-        await finish(
-          offer ? attempt?.offer(offer) : move === "wait" ? attempt?.wait() : lab.edits.act(move),
-        );
+        await finish(makeMove(attempt, move));
         expect(lab.problem, move).toBeNull();
       }
       const outcome = attempt?.outcome;
@@ -149,7 +151,7 @@ describe.each(idsOf("break"))("%s", (id) => {
 test.each(thinned(idsOf("break"), idsOf("break").length))(
   "%s can be solved although the attempt is saved and restored after every move",
   async (id) => {
-    const attempts = parseAttempts(readFileSync(new URL(`${id}/attempts.md`, ROOT), "utf8"));
+    const attempts = attemptsOf(id);
     const { moves, expected } =
       attempts.find((one) => one.expected === SOLVED) ?? defined(attempts[0]);
     const { challenge, finish } = await open(id);
@@ -164,10 +166,7 @@ test.each(thinned(idsOf("break"), idsOf("break").length))(
     for (const move of moves) {
       const attempt = defined(challenge.attempt);
       if (attempt.isOver) break;
-      const offer = /^offer (\S+)$/.exec(move)?.[1];
-      await finish(
-        offer ? attempt.offer(offer) : move === "wait" ? attempt.wait() : lab.edits.act(move),
-      );
+      await finish(makeMove(attempt, move));
       const before = state();
       saved = JSON.parse(JSON.stringify(await attempt.save())) as SavedAttempt;
       await finish(challenge.restore({ attempt: saved, rejected: [], accepted: null }));

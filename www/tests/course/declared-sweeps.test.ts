@@ -13,8 +13,8 @@ import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
 import { Sweep } from "../../src/engine/model/reruns/sweep.svelte";
 import type { SweepResult } from "../../src/engine/types";
 import { microsOf, sceneOf, valueText, wordBands } from "../../src/lab/what-if/wording";
-import { loadTopicTexts } from "../../src/manual/load-scenario-texts";
-import { SCENARIOS } from "../../src/manual/scenarios";
+import { loadScenarioTexts } from "../../src/manual/load-scenario-texts";
+import { findScenario } from "../../src/manual/scenarios";
 import { scriptOf } from "../../src/manual/scripts";
 import { defined } from "../support/defined";
 import { realPort } from "../support/real";
@@ -44,11 +44,8 @@ async function lessonSweeps(): Promise<Declared[]> {
 
 async function storySweeps(): Promise<Declared[]> {
   const found: Declared[] = [];
-  for (const scenario of SCENARIOS) {
-    const text = (await loadTopicTexts(scenario.topic)).find(({ key }) => key === scenario.id);
-    const topic = text?.sweep;
-    if (!topic) continue;
-    found.push({ name: scenario.id, script: await scriptOf(scenario), topic });
+  for (const { key: name, sweep: topic } of await loadScenarioTexts()) {
+    if (topic) found.push({ name, script: await scriptOf(defined(findScenario(name))), topic });
   }
   return found;
 }

@@ -1,5 +1,4 @@
 // What the outage stories draw beside their views, on runs of the real simulator.
-import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 
 import { STORY_ROWS } from "../../src/course/stories/stories";
@@ -11,6 +10,8 @@ import { compareWithFix } from "../../src/course/story-player/fix-comparison";
 import { BranchingRun } from "../../src/engine/model/record/branching-run";
 import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
 import { loadTopicTexts } from "../../src/manual/load-scenario-texts";
+import { findScenario } from "../../src/manual/scenarios";
+import { scriptOf } from "../../src/manual/scripts";
 import { ephemeralNotes } from "../../src/stage/ensemble/reason-notes";
 import { parseScenarioTexts } from "../../tools/stories/parse-texts";
 import { defined } from "../support/defined";
@@ -21,8 +22,7 @@ const client = spareCore(realPort());
 
 async function sourceOf(id: string) {
   const text = defined((await loadTopicTexts("outages")).find(({ key }) => key === id));
-  const file = new URL(`../../../lessons/scenarios/outages/${id}.txt`, import.meta.url);
-  return { text, script: await readFile(file, "utf8") };
+  return { text, script: await scriptOf(defined(findScenario(id))) };
 }
 
 async function openScreen(id: string, mark: string) {

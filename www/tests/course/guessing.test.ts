@@ -1,6 +1,6 @@
 // No fixed answer to a generated problem is correct much more often than chance.
 // `IDS=1000` measures the variants of that many students, and prints the results.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { CHOICES, EPOCH_CHOICES } from "../../src/course/drills/decisions";
 import { generateDrill } from "../../src/course/drills/generate-drill";
@@ -15,7 +15,6 @@ import { PRACTICE } from "../../src/course/lesson/steps";
 import { sectionOf } from "../../src/course/lesson/parse-text";
 import { DRILL_NAMES } from "../../src/course/outline/drills";
 import { isDrill, loadTemplate, type Topic, TOPICS } from "../../src/course/problem/topics";
-import type { WorkerClient } from "../../src/engine/worker-client";
 import { groupBy } from "../../src/engine/model/group-by";
 import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
 import type { Playlist } from "../../src/teach/playlist/playlist-format";
@@ -28,10 +27,7 @@ import { realPort } from "../support/real";
 const IDS = Number(process.env["IDS"] ?? 0);
 const ADVANTAGE_MAX = 0.15;
 
-let client: WorkerClient;
-beforeAll(() => {
-  client = spareCore(realPort());
-});
+const client = spareCore(realPort());
 
 /** A fixed answer is compared with all answers of the same `group`. */
 type Asked = { kind: string; group: string; answer: string };

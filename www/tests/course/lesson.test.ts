@@ -1,5 +1,5 @@
 // The lesson files and the lesson player, against the real simulator.
-import { beforeEach, describe, expect, test, vi } from "vitest";
+import { beforeEach, describe, expect, test } from "vitest";
 
 import { setLanguage } from "../../src/i18n/t.svelte";
 import { openLesson } from "../../src/course/lesson/open-lesson";
@@ -26,6 +26,7 @@ import { missingFeedback, variantDefects } from "../../tools/check-feedback";
 import { uncaptioned, undrawn } from "../../tools/check-playback";
 import { structureDefects, textDefects } from "../../tools/check-text";
 import { readLessonFiles } from "../../tools/lesson-files";
+import { drawFrames, stubFrames } from "../support/animation-frames";
 import { defined } from "../support/defined";
 import { realPort } from "../support/real";
 
@@ -211,13 +212,9 @@ describe("the files of a lesson", () => {
 });
 
 describe("the player", () => {
-  /** Pending animation frames, which the test runs itself. */
-  let frames: ((now: number) => void)[] = [];
   let now = 0;
   beforeEach(async () => {
-    frames = [];
-    vi.stubGlobal("requestAnimationFrame", (frame: (now: number) => void) => frames.push(frame));
-    vi.stubGlobal("cancelAnimationFrame", () => (frames = []));
+    stubFrames();
     clearProgress();
     await setLanguage("en");
   });
@@ -237,7 +234,7 @@ describe("the player", () => {
     void command?.finally(() => (isDone = true));
     while (!isDone) {
       now += 100;
-      for (const frame of frames.splice(0)) frame(now);
+      drawFrames(now);
       const { caption, skipsFrom_us } = lesson.player;
       const action = caption?.isAction ? textOf(caption.parts()) : "";
       const text = skipsFrom_us === null ? action : "fast-forward";

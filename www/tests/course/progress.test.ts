@@ -13,6 +13,7 @@ import * as progress from "../../src/course/lesson/saved-progress";
 import { ledgerOf } from "../../src/teach/marking/class-ledger";
 import { rowsOf } from "../../src/teach/marking/find-codes-in-rows";
 import { sheetsIn } from "../support/answer-code";
+import { openTab } from "../support/tabs";
 
 // Without storage, as in other files, progress is kept in memory, which then hides the storage.
 vi.hoisted(() => vi.resetModules());
@@ -30,9 +31,7 @@ const OLD_RESULTS = [
 const saved = (): string[] => progress.results().map(progress.serializeResult);
 
 beforeEach(() => {
-  const storage = new Map(Object.entries(released.storage));
-  const getItem = (key: string): string | null => storage.get(key) ?? null;
-  vi.stubGlobal("window", { localStorage: { getItem, setItem: storage.set.bind(storage) } });
+  Object.assign(openTab().localStorage, released.storage);
   convertOldStorage();
 });
 

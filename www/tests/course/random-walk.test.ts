@@ -12,8 +12,10 @@ import { activityAddress, nextActivity } from "../../src/course/outline/next-act
 import { enterStage, HOUR_LESSONS, isDone } from "../../src/course/outline/short-routes";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { withoutPlayback } from "../../tools/check-attempts";
+import { stubFrames } from "../support/animation-frames";
 import { defined } from "../support/defined";
 import { realPort } from "../support/real";
+import { openTab } from "../support/tabs";
 
 // In other files, progress that could not be stored is kept in memory, which hides the storage.
 vi.hoisted(() => vi.resetModules());
@@ -22,20 +24,12 @@ vi.hoisted(() => vi.resetModules());
 const STOPS = HOUR_LESSONS.slice(0, 5);
 const MOVES = ["press", "press", "press", "press", "back", "reload", "newTab", "hit"] as const;
 
-function memoryStorage() {
-  const values = new Map<string, string>();
-  const getItem = (key: string) => values.get(key) ?? null;
-  return { getItem, setItem: values.set.bind(values), removeItem: values.delete.bind(values) };
-}
-
 test.for([1, 2, 3])(
   "walk %i: progress is what was answered",
   { timeout: 120_000 },
   async (seed) => {
-    const localStorage = memoryStorage();
-    vi.stubGlobal("window", { localStorage, sessionStorage: memoryStorage() });
-    vi.stubGlobal("requestAnimationFrame", () => 0);
-    vi.stubGlobal("cancelAnimationFrame", () => undefined);
+    const tab = openTab();
+    stubFrames();
     enterStage("hour");
 
     const asks = new Map<LessonId, string[]>();
@@ -80,7 +74,7 @@ test.for([1, 2, 3])(
       if (name === "back") await withoutPlayback(lesson.player, lesson.back());
       if (name === "reload") await go(stepAddress(id, lesson));
       if (name === "newTab") {
-        vi.stubGlobal("window", { localStorage, sessionStorage: memoryStorage() });
+        openTab(tab);
         await go(activityAddress(nextActivity()));
       }
       if (name === "hit") {

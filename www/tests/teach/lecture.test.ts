@@ -5,7 +5,6 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { generateDrill } from "../../src/course/drills/generate-drill";
 import { isLesson, loadLesson } from "../../src/course/lesson/catalogue";
 import { settingAt } from "../../src/course/lesson/layout";
-import type { LessonContent } from "../../src/course/lesson/steps";
 import { plainText, replyOf, sectionOf } from "../../src/course/lesson/parse-text";
 import { checksum } from "../../src/engine/model/storage/checksum";
 import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
@@ -53,11 +52,11 @@ const html = (text: string): string =>
 const sentencesIn = (text: string): number =>
   plainText(text).match(/[.?!](\s|$)|[。？！]/g)?.length ?? 0;
 
-async function readyLessons(): Promise<
-  { item: Item & { is: "lesson" }; content: LessonContent }[]
-> {
+const readyItems = (): Item[] => readyLectures().flatMap(({ lecture }) => lecture.items);
+
+async function readyLessons() {
   const lessons = [];
-  for (const item of readyLectures().flatMap(({ lecture }) => lecture.items)) {
+  for (const item of readyItems()) {
     if (item.is === "lesson" && isLesson(item.id))
       lessons.push({ item, content: await loadLesson(item.id) });
   }
@@ -69,9 +68,7 @@ describe.each(LANGUAGES)("the ready lectures in %s", (language) => {
   afterAll(() => setLanguage("en"));
 
   test("have notes on every item, and no Markdown that shows as typed", () => {
-    for (const { notes = "", text = "" } of readyLectures().flatMap(
-      ({ lecture }) => lecture.items,
-    )) {
+    for (const { notes = "", text = "" } of readyItems()) {
       expect(notes).not.toBe("");
       expect(text.length).toBeLessThanOrEqual(TEXT_MAX);
       expect(html(text) + html(notes)).not.toMatch(/\*\*|`|\]\(|\|/);
@@ -100,7 +97,7 @@ describe.each(LANGUAGES)("the ready lectures in %s", (language) => {
   });
 
   test("have at most one figure, table or numbered list, and two sentences, on a slide", () => {
-    for (const item of readyLectures().flatMap(({ lecture }) => lecture.items)) {
+    for (const item of readyItems()) {
       if (item.is !== "slide") continue;
       const { title, text = "" } = item;
       const prose = text.split("\n").filter((line) => !/^(!\[|\||\d\. )/.test(line));

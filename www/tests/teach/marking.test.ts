@@ -1,5 +1,5 @@
 // Weights, written answers, withheld results, and marking again without the simulator.
-import { beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, test } from "vitest";
 
 import { loadLesson } from "../../src/course/lesson/catalogue";
 import { Lesson } from "../../src/course/lesson/lesson.svelte";
@@ -36,19 +36,16 @@ import { VariantSolver } from "../../src/teach/playlist/variant-solver";
 import { asVersionOf } from "../../src/teach/playlist/versions";
 import released from "../../../tests/released/23c4f9b2/assignments.json";
 import { defined } from "../support/defined";
+import { problem } from "../support/marking-page";
 import { realPort } from "../support/real";
 import { reportOfText } from "../support/report";
 import { openTab } from "../support/tabs";
 
 await loadReadyTexts();
 
-let solver: VariantSolver;
-beforeAll(() => {
-  solver = new VariantSolver(spareCore(realPort()));
-});
+const solver = new VariantSolver(spareCore(realPort()));
 beforeEach(() => void openTab());
 
-const problem = (id: string): Item => ({ is: "problem", id, seed: 1 });
 const PLAYLIST: Playlist = {
   use: "assignment",
   title: "",

@@ -1,7 +1,7 @@
 // What earlier releases made: hand-in codes, saved answers, and runs that used a deleted rule.
 import { readFileSync } from "node:fs";
 
-import { beforeAll, beforeEach, expect, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 
 import { currentStep } from "../../src/teach/embed/released-runs";
 import { isLesson, LESSONS, loadLesson } from "../../src/course/lesson/catalogue";
@@ -44,11 +44,7 @@ const assignedIn = (release: Release) =>
   JSON.parse(read("assignments.json", release)) as Assigned[];
 const ASSIGNED = assignedIn("39e97078");
 
-let solver: VariantSolver;
-
-beforeAll(() => {
-  solver = new VariantSolver(spareCore(realPort()));
-});
+const solver = new VariantSolver(spareCore(realPort()));
 beforeEach(() => void openTab());
 
 const playlistOf = ({ sent }: Assigned): Playlist =>
