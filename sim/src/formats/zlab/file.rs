@@ -213,6 +213,25 @@ mod tests {
         }
     }
 
+    #[test]
+    fn edited_content_is_rejected_or_round_trips() {
+        let content: Vec<char> = text::write(&example()).chars().collect();
+        let long = "x".repeat(300);
+        let insertions = ["", " ", "\t", "\n", "\r", "0", "9", "+", "-", "\"", "#", "x", &long];
+        for start in 0..=content.len() {
+            for end in start..=content.len().min(start + 3) {
+                let head = String::from_iter(&content[..start]);
+                let tail = String::from_iter(&content[end..]);
+                for insertion in insertions {
+                    let edited = format!("{head}{insertion}{tail}");
+                    if let Ok(run) = text::read(&edited) {
+                        assert_eq!(text::read(&text::write(&run)), Ok(run), "{edited}");
+                    }
+                }
+            }
+        }
+    }
+
     proptest! {
         #[test]
         fn decode_never_panics(
@@ -225,23 +244,6 @@ mod tests {
             let at = at % file.len();
             file[at] = byte;
             let _ = decode(&file);
-        }
-
-        #[test]
-        fn content_parser_never_panics(
-            at in 0..600usize,
-            junk in "[ -~\n]{0,4}",
-            cut in 0..4usize,
-        ) {
-            let content = text::write(&example());
-            let chars: Vec<char> = content.chars().collect();
-            let at = at.min(chars.len());
-            let end = (at + cut).min(chars.len());
-            let head: String = chars[..at].iter().collect();
-            let tail: String = chars[end..].iter().collect();
-            if let Ok(run) = text::read(&format!("{head}{junk}{tail}")) {
-                prop_assert_eq!(text::read(&text::write(&run)), Ok(run));
-            }
         }
     }
 }

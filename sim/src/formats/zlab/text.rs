@@ -228,7 +228,7 @@ impl<'a> Lines<'a> {
     }
 
     fn parse_names(&mut self, branch_count: usize) -> Result<RunNames, ParseError> {
-        let title = self.parse_optional_field("title")?;
+        let title = self.parse_optional_field("title")?.as_deref().and_then(stored_name);
         let mut branches: Vec<(usize, String)> = Vec::new();
         while let Some(value) = self.parse_optional_field("name")? {
             let unnamed = branches.last().map_or(0, |(last, _)| last + 1)..branch_count;
@@ -236,7 +236,7 @@ impl<'a> Lines<'a> {
             let Some(branch) = branch.parse().ok().filter(|it| unnamed.contains(it)) else {
                 return self.error_at_previous("a later branch and its name");
             };
-            branches.push((branch, name.to_owned()));
+            branches.extend(stored_name(name).map(|name| (branch, name)));
         }
         Ok(RunNames { title, branches })
     }
