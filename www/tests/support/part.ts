@@ -13,6 +13,9 @@ const STRIDE = 10;
 /** The options of a test that is too long for CI. */
 export const LONG: { skip: boolean } = { skip: PART !== "whole" };
 
+/** The seed of the property tests. Only a whole run picks a new one each time. */
+export const PROPERTY_SEED: { seed?: number } = PART === "whole" ? {} : { seed: ROTATION };
+
 /** Returns this part's cases of a sweep. Only the files in `tests/sweeps` run in both parts. */
 export function casesOfPart<Case>(cases: readonly Case[]): Case[] {
   const isSampled = (index: number): boolean => index % STRIDE === 0;

@@ -47,6 +47,10 @@ impl Context {
     /// Runs a command and counts the tests that it reports.
     pub fn run(&mut self, command: &mut Command) -> Result {
         command.env(part::VARIABLE, self.part.name());
+        // Otherwise, proptest picks new cases in each run, and a failure cannot be repeated.
+        if self.part != Part::Whole {
+            command.env("PROPTEST_RNG_SEED", self.rotation.to_string());
+        }
         run_merged(command, |line| {
             self.counts += Counts::parse(line);
             self.print(line);
