@@ -149,6 +149,15 @@ fn errors_recipes_sessions_and_messages_have_names() {
 }
 
 #[test]
+fn a_client_that_waits_for_a_lock_gets_the_reply_to_another_request() {
+    let script = "c2: connect 2; c2: lock /l; advance 1s; c1: lock /l; advance 1s; \
+        c1: create /a; advance 1s";
+    let output = narrate("waiter", &[CONNECTED, script], 0);
+    assert_in_order(&output, &["C1 waits for /l", "C1 calls create /a", "C1 receives OK"]);
+    assert_eq!(output.matches("C1 waits for /l").count(), 1, "{output}");
+}
+
+#[test]
 fn paxos_ends_with_the_chosen_value() {
     let output = narrate("chosen", &[PAXOS, r#"P1: propose "a"; advance 1s"#], 0);
     assert_in_order(&output, &["A1, A2 and A3 promise 1·P1", "At the end", "“a” is chosen."]);

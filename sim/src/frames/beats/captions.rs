@@ -400,7 +400,9 @@ fn explain_move(
     mut caption: Vec<Statement>,
 ) -> Vec<Statement> {
     let net = scene.world.net();
+    // A wait explains nothing if the attempts after it have taken longer.
     if let Some(Attempt { server, from, to, silence }) = scene.world.history().of(client).unanswered
+        && scene.world.now().0 - to.0 <= to.0 - from.0
     {
         let wait = Sentence::AwaitedAnswer { server, seconds: seconds_between(from, to) };
         let cause = silence.map(|silence| match silence {

@@ -65,17 +65,14 @@ pub(super) fn acted(scene: &StepContext<'_>, id: ClientId, op: &ClientOp) -> Cho
 }
 
 pub(super) fn called(scene: &StepContext<'_>, id: ClientId, call: CallId, op: OpCode) -> S {
-    let path = path_of(scene, id, call);
-    let op = Operation(op.to_wire(), path.map(str::to_owned));
+    let op = Operation(op.to_wire(), path_of(scene, id, call).map(str::to_owned));
     let client = scene.world.client(id);
     let is_queueing =
         |it: &Client| it.state() == Some(SessionState::Connecting) && it.pending() > 0;
-    match pending_claim(scene, id) {
-        Some(claim) if path.is_some_and(|path| is_within(path, &claim.path)) => {
-            S::CalledForRecipe { recipe: recipe_text(claim.verb, &claim.path), op }
-        }
-        _ if client.is_some_and(is_queueing) => S::CallQueued { op },
-        _ => S::Called { op },
+    match claim_behind(scene, id, call) {
+        Some(claim) => S::CalledForRecipe { recipe: recipe_text(claim.verb, &claim.path), op },
+        None if client.is_some_and(is_queueing) => S::CallQueued { op },
+        None => S::Called { op },
     }
 }
 
@@ -101,7 +98,7 @@ pub(super) fn returned(
             Summary(S::ResultMultiFailed { error: error.unwrap_or_default() })
         }
         // All requests have returned, but the recipe is still waiting.
-        Ok(_) if is_idle && let Some(claim) = pending_claim(scene, id) => {
+        Ok(_) if is_idle && let Some(claim) = claim_behind(scene, id, call) => {
             let path = claim.path.clone();
             let is_queued = is_queued_lock(claim) && claim.position > Some(0);
             Summary(if is_queued { S::LockQueued { path } } else { S::RecipeWaiting { path } })
@@ -204,9 +201,14 @@ pub(super) fn disconnected(scene: &StepContext<'_>, id: ClientId) -> Choice {
     })
 }
 
-/// Returns a recipe resource that the client is still waiting for.
-fn pending_claim<'a>(scene: &'a StepContext<'_>, id: ClientId) -> Option<&'a ClaimFrame> {
-    scene.clients.get(&id)?.claims.iter().find(|claim| !claim.held)
+/// Returns the recipe resource that a call concerns, if the client is still waiting for it.
+fn claim_behind<'a>(
+    scene: &'a StepContext<'_>,
+    id: ClientId,
+    call: CallId,
+) -> Option<&'a ClaimFrame> {
+    let path = path_of(scene, id, call)?;
+    scene.clients.get(&id)?.claims.iter().find(|claim| !claim.held && is_within(path, &claim.path))
 }
 
 fn claim_of<'a>(scene: &'a StepContext<'_>, id: ClientId, path: &str) -> Option<&'a ClaimFrame> {
