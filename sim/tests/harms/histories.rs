@@ -176,3 +176,22 @@ fn a_cause_before_the_harm_is_in_its_history() {
     let history = explain_kind(&text, "no-quorum")["history"].to_string();
     assert!(history.contains("S1 crashes"), "{history}");
 }
+
+#[test]
+fn a_fault_has_no_period_that_is_only_that_of_a_wait() {
+    let faults = "packet-loss 5->1 60; delay 5->2 3s; firewall 3->5; pause 4 for 20s; advance 60s";
+    let result = explain_harm(&script_of(&["given servers 5", START, faults]), 1);
+    let rows = result["history"].as_array().expect("a list");
+    let texts: Vec<&str> = rows.iter().filter_map(|it| it["text"].as_str()).collect();
+    assert!(texts.iter().any(|it| it.contains("S5's messages to S2")), "{result:#}");
+    assert!(!texts.iter().any(|it| it.starts_with("S5's messages to S2 take")), "{result:#}");
+}
+
+#[test]
+fn an_expiry_without_a_quorum_names_who_has_logged_it() {
+    let client = "c3: connect 1,2,3,4,5 timeout 8s; advance 1s; c3: lock /l; advance 1s";
+    let faults = "crash 2; partition 1->5; partition 3->5; advance 30s";
+    let text = script_of(&["given servers 5", START, client, faults]);
+    let account = account_in(&explain_harm(&text, 2));
+    assert!(account.contains("S1, S3 and S4 log 1:"), "{account}");
+}

@@ -105,6 +105,9 @@ struct Fact {
     row: Row,
     /// True if it has been a reason for which one of the harm's hosts waited.
     is_relevant: bool,
+    /// True for a fault that is known only while a host waits because of it. Its period is then
+    /// not the fault's.
+    is_obstacle: bool,
 }
 
 /// The deadline of a session at the server that will time it out.
@@ -129,7 +132,7 @@ pub(super) struct Historian {
     situation: Option<SituationFrame>,
     /// The facts that hold now, and the relevant ones that have held.
     current: Vec<Fact>,
-    past: Vec<Row>,
+    past: Vec<Fact>,
     /// One for each session of the scope.
     deadlines: Vec<Deadline>,
 }
@@ -194,20 +197,25 @@ impl Historian {
         let now = self.world.now();
         let relevant = self.scope.facts(&self.world, self.situation.as_ref());
         let waits = self.situation.iter().flat_map(|it| &it.waits);
+        let faults = waits.clone().flat_map(|it| it.reasons.iter().skip(1));
+        let faults = faults.filter(|it| it.since.is_some()).map(|it| &it.item);
+        let states = waits.clone().filter_map(|it| it.reasons.first()).map(|it| &it.item);
         let reasons = waits.flat_map(|it| &it.reasons).map(|it| &it.item);
         let facts: Vec<&Statement> = relevant.iter().chain(reasons).collect();
 
         let is_over = |it: &mut Fact| it.row.to_us.is_some_and(|to| tenths(to) < tenths(now));
         let over = self.current.extract_if(.., is_over);
-        self.past.extend(over.filter(|it| it.is_relevant).map(|it| it.row));
+        self.past.extend(over.filter(|it| it.is_relevant));
 
         for fact in &facts {
             if self.current.iter().all(|it| it.row.statements[0] != **fact) {
                 let row = self.row_of((*fact).clone());
-                self.current.push(Fact { row, is_relevant: false });
+                let is_obstacle =
+                    faults.clone().any(|it| it == *fact) && states.clone().all(|it| it != *fact);
+                self.current.push(Fact { row, is_relevant: false, is_obstacle });
             }
         }
-        for Fact { row, is_relevant } in &mut self.current {
+        for Fact { row, is_relevant, .. } in &mut self.current {
             let statement = &row.statements[0];
             *is_relevant |= now <= self.scope.to && relevant.contains(statement);
             row.to_us = row.to_us.or(Some(now)).filter(|_| !facts.contains(&statement));
@@ -240,7 +248,7 @@ impl Historian {
 
     pub(super) fn finish(mut self) -> History {
         self.note_lines();
-        let Historian { scope, world, lines, current, past, deadlines, .. } = self;
+        let Historian { scope, world, lines, current, mut past, deadlines, .. } = self;
         let mut events: Vec<Row> =
             deadlines.into_iter().filter_map(|it| it.last_extension).collect();
         let starts = events.iter().map(|it| MonoTime(it.from_us.0.saturating_sub(IN_FLIGHT_US)));
@@ -267,11 +275,11 @@ impl Historian {
         }
 
         let mut rows = events;
-        let lasting = current
-            .into_iter()
-            .filter(|it| it.is_relevant)
-            .map(|Fact { row, .. }| Row { to_us: row.to_us.or(Some(world.now())), ..row });
-        rows.extend(longest_facts(past.into_iter().chain(lasting), from, scope.to));
+        for mut fact in current.into_iter().filter(|it| it.is_relevant) {
+            fact.row.to_us.get_or_insert(world.now());
+            past.push(fact);
+        }
+        rows.extend(longest_facts(past, from, scope.to));
         rows.sort_by_key(|it| (it.shown_time(), it.position));
         History { rows, omitted, earlier }
     }
@@ -285,15 +293,19 @@ fn is_timeout(event: &TraceEvent, server: Host, session: SessionId) -> bool {
 }
 
 /// Selects the facts that cover most of a history's period, and joins those with the same times.
-fn longest_facts(facts: impl Iterator<Item = Row>, from: MonoTime, to: MonoTime) -> Vec<Row> {
+/// An obstacle can only join another fact, because its action has a row already.
+fn longest_facts(mut facts: Vec<Fact>, from: MonoTime, to: MonoTime) -> Vec<Row> {
     let min_us = FACT_MIN_US.max(to.0.saturating_sub(from.0) / FACT_PARTS);
     let overlap_us =
         |row: &Row| row.to_us.unwrap_or(to).min(to).0.saturating_sub(row.from_us.max(from).0);
     let mut rows: Vec<Row> = Vec::new();
-    for mut fact in facts.filter(|it| overlap_us(it) >= min_us) {
-        match rows.iter_mut().find(|it| it.shown_time() == fact.shown_time()) {
-            Some(row) => row.statements.append(&mut fact.statements),
-            None => rows.push(fact),
+    facts.retain(|it| overlap_us(&it.row) >= min_us);
+    facts.sort_by_key(|it| it.is_obstacle);
+    for Fact { mut row, is_obstacle, .. } in facts {
+        match rows.iter_mut().find(|it| it.shown_time() == row.shown_time()) {
+            Some(joined) => joined.statements.append(&mut row.statements),
+            None if is_obstacle => {}
+            None => rows.push(row),
         }
     }
     rows.sort_by_key(|it| Reverse(overlap_us(it)));

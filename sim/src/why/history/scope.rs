@@ -8,7 +8,7 @@ use crate::frames::{EndingFrame, HarmKind, Query, SituationFrame};
 use crate::simulation::ids::Host;
 use crate::simulation::world::World;
 use crate::simulation::world::history::AcknowledgedWrite;
-use crate::simulation::world::history::sessions::LostSession;
+use crate::simulation::world::history::sessions::{Authority, LostSession};
 
 /// Whom and what a history is about.
 #[derive(Debug)]
@@ -106,12 +106,23 @@ impl Scope {
     pub(super) fn select(&self, line: LineFrame) -> Vec<Statement> {
         let is_own = |host: &Host| self.hosts.contains(host);
         let is_bystander = |host: &Host| matches!(host, Host::Client(_)) && !is_own(host);
+        // The next leader commits such a proposal if it has logged it.
+        let has_uncommitted_expiry = line.sentences.iter().any(|statement| {
+            let Sentence::ExpiryProposed { client, .. } = statement.sentence else { return false };
+            let own = self.sessions.iter().filter(|it| Host::Client(it.client) == client);
+            own.filter_map(|it| it.timeout).any(|it| it.authority == Authority::LeaderWithoutQuorum)
+        });
         let is_concerned = |statement: &Statement| {
             let named = statement.hosts();
             match line.kind {
                 // A message or a session has a name only at its own step.
                 _ if statement.sentence.args().0.iter().any(|(_, arg)| is_transient(arg)) => false,
                 _ if self.is_paxos => true,
+                _ if let Sentence::Persisted { .. } = statement.sentence
+                    && has_uncommitted_expiry =>
+                {
+                    true
+                }
                 _ if !self.sessions.is_empty() && statement.sentence == Sentence::ResultOk => false,
                 LineKind::Action | LineKind::Commit if self.is_about_writes => true,
                 LineKind::Action => !named.iter().any(is_bystander),
@@ -201,6 +212,7 @@ fn is_loop(statement: &Statement) -> bool {
             | Sentence::KeepsFailingToLead
             | Sentence::KeepsRejecting { .. }
             | Sentence::KeepsDroppingOut
+            | Sentence::CauseNeedsLeader { .. }
     )
 }
 
