@@ -123,7 +123,7 @@ impl<K: Ord, V> SortedMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        let at = self.find(key).ok()?;
+        let Ok(at) = self.find(key) else { return None };
         Some(&self.entries[at].1)
     }
 
@@ -132,7 +132,7 @@ impl<K: Ord, V> SortedMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        let at = self.find(key).ok()?;
+        let Ok(at) = self.find(key) else { return None };
         Some(&mut self.entries[at].1)
     }
 

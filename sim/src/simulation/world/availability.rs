@@ -56,13 +56,14 @@ impl World {
     /// Returns the server that a leader can reach under a learner's id. With a wrong `myid`, that
     /// is another one.
     fn server_behind(&self, learner: ServerId, leader: ServerId) -> Option<ServerId> {
-        self.nodes.keys().copied().find(|sid| {
-            let Some(process) = self.process_of(*sid) else { return false };
+        let found = self.nodes.iter().find(|(sid, node)| {
+            let Some(process) = node.process() else { return false };
             process.membership().me == learner
                 && process.leader() == Some(leader)
-                && (*sid == learner || process.is_serving())
-                && can_communicate(self, leader, *sid)
-        })
+                && (**sid == learner || process.is_serving())
+                && can_communicate(self, leader, **sid)
+        });
+        found.map(|(sid, _)| *sid)
     }
 
     /// Returns the id that a server uses, which a wrong `myid` makes another than its own.
@@ -86,7 +87,7 @@ impl World {
         self.track_unserved_requests();
         self.history.service.on_committing(leader, now);
         // A second leader can regain its quorum through an ordinary ACK.
-        let has_rival = self.nodes.keys().any(|sid| *sid != leader.sid && self.is_deciding(*sid));
+        let has_rival = self.deciding_servers().any(|sid| sid != leader.sid);
         self.history.service.is_steady = !has_rival && !self.has_slowdown();
     }
 
@@ -95,14 +96,14 @@ impl World {
     }
 
     fn find_leaders(&self) -> Vec<Leader> {
-        self.nodes.keys().filter_map(|sid| self.as_leader(*sid)).collect()
+        self.deciding_servers().filter_map(|sid| self.as_leader(sid)).collect()
     }
 
     /// The one rule for who can commit. A leader counts its quorum by its own rule, which an
     /// injected bug or a wrong member list may have weakened.
     fn as_leader(&self, sid: ServerId) -> Option<Leader> {
         let process = self.process_of(sid)?;
-        if !self.is_deciding(sid) || !is_running(self, sid) {
+        if !is_deciding(process) || !is_running(self, sid) {
             return None;
         }
 
@@ -117,11 +118,10 @@ impl World {
         Some(Leader { sid, epoch: process.current_epoch(), can_commit })
     }
 
-    /// Returns true for a server that serves as leader, or on its own.
-    fn is_deciding(&self, sid: ServerId) -> bool {
-        self.process_of(sid).is_some_and(|it| {
-            it.is_serving() && matches!(it.role(), Role::Leading | Role::Standalone)
-        })
+    fn deciding_servers(&self) -> impl Iterator<Item = ServerId> {
+        let deciding =
+            self.nodes.iter().filter(|(_, node)| node.process().is_some_and(is_deciding));
+        deciding.map(|(sid, _)| *sid)
     }
 
     /// A leader that a reconfig has removed only hands over.
@@ -159,7 +159,7 @@ impl World {
     /// one that it has proposed.
     fn lacks_joint_quorum(&self) -> bool {
         let Some(Leader { sid, .. }) = self.history.service.last_leader else { return false };
-        let Some(process) = self.process_of(sid).filter(|_| self.is_deciding(sid)) else {
+        let Some(process) = self.process_of(sid).filter(|it| is_deciding(it)) else {
             return false;
         };
         let supporters = self.supporters(sid);
@@ -197,6 +197,11 @@ impl World {
         let reachable = quorums.voters().filter(|other| can_communicate(self, sid, *other));
         quorums.is_quorum(Bugs::NONE, reachable)
     }
+}
+
+/// Returns true for a server that serves as leader, or on its own.
+fn is_deciding(process: &Endpoint) -> bool {
+    process.is_serving() && matches!(process.role(), Role::Leading | Role::Standalone)
 }
 
 fn newest_committing(leaders: &[Leader]) -> Option<Leader> {
