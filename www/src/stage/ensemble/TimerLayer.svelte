@@ -35,7 +35,8 @@
 
   const keepers = new Cache<(marks: Mark[]) => Mark[]>(64);
   const isQuiet = $derived(scene.hidden.includes("timers"));
-  const at_us = $derived(
+  /** Without animation, a ring moves once per second. Its number stays exact. */
+  const ringAt_us = $derived(
     reduced && moving ? Math.floor(picture.at_us / SECOND_US) * SECOND_US : picture.at_us,
   );
   /** The notes of all hosts, by host and topic. */
@@ -57,12 +58,12 @@
         if (!slot || !(isUrgent || pinned || noteAt(host, "ephemeral"))) return [];
         const { zone, anchor } = slot;
         const radius = zone.width / 2;
-        const layers = [ringMarks(deadline, at_us, radius)];
+        const layers = [ringMarks(deadline, ringAt_us, radius)];
         const note = noteAt(host, "ring");
         if (note) {
           const x = note.x - anchor.x + TIME_SLOT.padding;
           const y = note.y - anchor.y + TIME_SLOT.height / 2;
-          layers.push([label(timeLeftText(deadline, at_us), x, y, TIME_TEXT)]);
+          layers.push([label(timeLeftText(deadline, picture.at_us), x, y, TIME_TEXT)]);
         }
         return layers.map((marks, layer) => {
           const key = `${host} ${layer}`;
