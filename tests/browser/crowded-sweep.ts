@@ -24,7 +24,6 @@ const POINTS = Array.from({ length: POINT_COUNT }, (_, index): SweepPoint => ({
   harmed: 0,
   shares: [],
   is_edge: false,
-  changes_if_later_us: null,
 }));
 
 const BANDS = BAND_STARTS.map((first, index): Band => ({

@@ -2,7 +2,7 @@
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
-import { CRASHED_IN_WRITE, prepare, SERVING } from "./core";
+import { acting, CRASHED_IN_WRITE, prepare, SERVING } from "./core";
 import { crowdSweeps } from "./crowded-sweep";
 import { test } from "./fixtures";
 import { axeFindings, sideways, SIZES, waitFor } from "./harness";
@@ -97,6 +97,23 @@ test("15 bands of 400 steps fit a phone, in Chinese and in the dark theme", asyn
   expect(await page.getByRole("list", { name: "各种结果" }).getByRole("button").count()).toBe(15);
   expect(await sideways(page, ".ellipsis")).toEqual([]);
   expect(await axeFindings(page, { within: "dialog" })).toEqual([]);
+  await close();
+});
+
+test("a lock holder's pause leads to a safe session timeout", async ({ lab }) => {
+  const route = "#/scenario/two-lock-holders";
+  const { page, close } = await lab.open({ calm: true, greeted: true, route });
+  await page.getByText("Look closer").first().click();
+  await page
+    .getByRole("button", { name: /^(Client )?C1/ })
+    .first()
+    .click();
+  await page.getByRole("button", { name: "Timed fault…" }).click();
+  await acting(page, () => page.getByRole("button", { name: "Pause", exact: true }).last().click());
+  await openByKeyboard(page, "Try every value");
+  await sweepDone(page);
+  expect(await page.locator("[data-conclusion]").innerText()).toContain("From 12 s on");
+  await page.getByText("the length of C1's pause is 8 s").waitFor();
   await close();
 });
 

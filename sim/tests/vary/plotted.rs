@@ -105,6 +105,19 @@ fn a_timeout_that_is_only_just_enough_fails_if_the_pause_begins_later() {
 }
 
 #[test]
+fn a_safe_timeout_does_not_depend_on_when_the_client_connected() {
+    for connect_ms in [1, 900, 1500] {
+        let script = format!(
+            "zablab script 2; given established; advance {connect_ms}ms; c1: connect 1; \
+             advance 200ms; c1: lock /l; advance 1200ms; c1: pause for 5384ms; advance 20s"
+        );
+        let (_, output) = vary(&[&script], "--setting session-timeout --about session");
+        assert!(output.contains("From 8 s on, at every start time"), "{output}");
+        assert!(output.contains("the length of C1's pause is 5.384 s"), "{output}");
+    }
+}
+
+#[test]
 fn a_measurement_that_is_not_over_says_for_how_long_it_was_watched() {
     let script =
         "zablab script 2; given established; crash 1; advance 3s; pause 2 for 14s; advance 30s";
@@ -138,6 +151,7 @@ fn the_headline_names_the_values_with_the_least_harm() {
     let conclusion = result["conclusion"].as_str().expect("a text");
     assert!(conclusion.starts_with("Up to ") && conclusion.ends_with("has no outage"), "{result}");
     assert_eq!(row(&result, 10_000)["harmed"], row(&result, 10_000)["start_times"]);
+    assert!(result.to_string().contains("Slow writes that still commit"), "{result}");
 
     let duel = "slow-disk 1 2s; crash 2; P1: propose \"x\"; advance 50ms; P2: propose \"y\"";
     let (_, output) = vary(&[PAXOS, duel], "--fault 1 --setting disk-latency --about chosen");

@@ -3988,6 +3988,10 @@ limit: SweepLimit | null,
  */
 has_start_times: boolean, 
 /**
+ * The lengths and delays of the faults in the original run, apart from the varied one.
+ */
+premises: Array<Phrase>, 
+/**
  * The other harms that all runs have.
  */
 shared: Array<Phrase>, 
@@ -4083,11 +4087,7 @@ shares: Array<Phrase>,
 /**
  * True if the answer changes at this very value: the next lower one has another answer.
  */
-is_edge: boolean, 
-/**
- * The run has another answer if its faults begin this much later.
- */
-changes_if_later_us: number | null, };
+is_edge: boolean, };
 
 /**
  * What a sweep finds out about each of its runs.

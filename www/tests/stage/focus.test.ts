@@ -85,3 +85,18 @@ test.each([
   }));
   expect(choiceFor(topic, { faults } as Variables, 9)).toEqual({ fault });
 });
+
+test.each([
+  [{}, "session-timeout", { value: "session-timeout" }],
+  [{ about: "holders" } as const, "sync-limit", { value: "session-timeout" }],
+  [{ fault: 1 }, "session-timeout", { value: "duration", fault: 0 }],
+  [{}, "sync-limit", { value: "duration", fault: 0 }],
+])("Try every value with %o and the suggestion %s varies %o", (topic, suggested, choice) => {
+  const values = [
+    { name: "sync-limit", fault: null },
+    { name: "session-timeout", fault: null },
+    { name: "duration", fault: 0 },
+  ];
+  const variables = { faults: [{ first: 1 }], values, suggested } as Variables;
+  expect(choiceFor({ ...topic, value: "any" }, variables, 9)).toEqual(choice);
+});

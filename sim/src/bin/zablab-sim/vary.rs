@@ -167,7 +167,7 @@ impl Report {
         });
         lines.push(String::new());
 
-        lines.extend(result.conclusion.iter().map(|it| self.sentence(it)));
+        lines.extend(result.conclusion.iter().chain(&result.premises).map(|it| self.sentence(it)));
         let timing = if result.has_start_times { ", with this run's start time" } else { "" };
         for note in &result.notes {
             let range = self.range(note.first, note.last);
@@ -238,7 +238,7 @@ impl Report {
             if self.result.default == Some(index) {
                 answer += " (default)";
             }
-            if point.changes_if_later_us.is_some() {
+            if !point.shares.is_empty() {
                 answer += " (depends on timing)";
                 if self.result.own == Some(index) {
                     answer += &format!(" With this run's start time: {}", self.text(band));

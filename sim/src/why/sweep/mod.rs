@@ -235,11 +235,12 @@ impl Sweep {
         };
 
         let end = self.planner.simulation.world();
-        let mut variables = Variable::all(plan, end.config(), &faults).into_iter();
-        let variable = variables.find(|it| it.name == name && it.fault == self.topic.fault);
-        let variable = variable.ok_or(SweepError::Unknown("value"))?;
+        let mut variables = Variable::all(plan, end.config(), &faults);
+        let index = variables.iter().position(|it| it.name == name && it.fault == self.topic.fault);
+        let variable = variables.remove(index.ok_or(SweepError::Unknown("value"))?);
+        let premises = variables.iter().filter_map(Variable::premise).collect();
         let measure = self.topic.measure.unwrap_or_else(|| Measure::default_for(name, plan, end));
-        self.start_series(Draft::of_values(plan, variable, fault, measure, end))
+        self.start_series(Draft::of_values(plan, variable, fault, measure, premises, end))
     }
 
     fn start_series(&self, draft: Draft) -> Result<Stage, SweepError> {

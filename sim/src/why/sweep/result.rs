@@ -81,6 +81,8 @@ pub struct SweepResult {
     pub limit: Option<Limit>,
     /// True once the values are being tried with other start times of the faults.
     pub has_start_times: bool,
+    /// The lengths and delays of the faults in the original run, apart from the varied one.
+    pub premises: Vec<Phrase>,
     /// The other harms that all runs have.
     pub shared: Vec<Phrase>,
     /// What else sets some of the runs apart.
@@ -126,6 +128,7 @@ impl SweepResult {
             conclusion: None,
             limit: None,
             has_start_times: false,
+            premises: Vec::new(),
             shared: Vec::new(),
             notes: Vec::new(),
             departures: Vec::new(),
@@ -247,6 +250,8 @@ pub struct SweepPoint {
     /// True if the answer changes at this very value: the next lower one has another answer.
     pub is_edge: bool,
     /// The run has another answer if its faults begin this much later.
+    #[serde(skip)]
+    #[cfg_attr(feature = "ts", ts(skip))]
     pub changes_if_later_us: Option<u64>,
 }
 

@@ -12,7 +12,7 @@ use super::moments::MovedFault;
 use super::outcome::RunOutcome;
 use super::question::Question;
 use super::result::{SweepPoint, SweepResult, Switches};
-use super::timing::Timings;
+use super::timing::{Shift, Timings};
 use super::trial::{Completion, Trial};
 use super::values::{ChangedValue, Measure};
 use super::variables::Variable;
@@ -104,6 +104,7 @@ impl Draft {
         variable: Variable,
         fault: Option<PlannedFault>,
         measure: Measure,
+        premises: Vec<Phrase>,
         end: &World,
     ) -> Draft {
         let points = variable.values.iter().map(|value| point_at(&variable, *value)).collect();
@@ -112,6 +113,7 @@ impl Draft {
         outline.default = variable.values.iter().position(|it| Some(*it) == variable.default);
         outline.unit = Some(variable.scale.unit.name());
         outline.measure = Some(measure);
+        outline.premises = premises;
         outline.has_waits = measure == Measure::Outage && end.clients().next().is_some();
         let has_size = end.config().data_size().is_some();
         outline.model_limits =
@@ -149,7 +151,9 @@ impl Series {
         while self.runs.len() < self.len() {
             let index = self.runs.len();
             let point = self.outline.points[index].clone();
-            let Some(run) = self.run(plan, index, point, 0, budget) else { return false };
+            let Some(run) = self.run(plan, index, point, Shift::default(), budget) else {
+                return false;
+            };
             self.outline.points[index] = run.point.clone();
             self.runs.push(run);
         }
@@ -167,7 +171,8 @@ impl Series {
             None => (EdgeSearch::new(&variable, self.runs.clone()), None),
         };
         while let Some(value) = unfinished.take().or_else(|| search.next_value(&mut self.inquiry)) {
-            let Some(run) = self.run(plan, 0, point_at(&variable, value), 0, budget) else {
+            let Some(run) = self.run(plan, 0, point_at(&variable, value), Shift::default(), budget)
+            else {
                 self.search = Some((search, Some(value)));
                 return false;
             };
@@ -191,29 +196,31 @@ impl Series {
             && let Some(index) = timings.next_index()
         {
             let point = self.runs[index].point.clone();
-            let shift_us = timings.next_shift_us(index, changed.period_us(point.value));
-            let Some(shifted) = self.run(plan, index, point, shift_us, budget) else {
+            let (period_us, tick_us) =
+                (changed.period_us(point.value), changed.tick_us(point.value));
+            let shift = timings.next_shift(index, period_us, tick_us);
+            let Some(shifted) = self.run(plan, index, point, shift, budget) else {
                 return false;
             };
             if let Some(timings) = &mut self.timings {
-                timings.add(&self.runs, &self.inquiry, (index, shift_us), &shifted.outcome);
+                timings.add(&self.runs, &self.inquiry, (index, shift), &shifted.outcome);
             }
         }
         true
     }
 
-    /// Continues the run for a moment's index, or for a point's value with the faults `shift_us`
-    /// later. Returns `None` if the budget is exhausted first.
+    /// Continues the run for a moment's index, or for a point's value with a shift. Returns `None`
+    /// if the budget is exhausted first.
     fn run(
         &mut self,
         plan: &Plan,
         index: usize,
         point: SweepPoint,
-        shift_us: u64,
+        shift: Shift,
         budget: &mut u64,
     ) -> Option<FinishedRun> {
         let trial =
-            self.current.take().or_else(|| self.trial(plan, index, point.value, shift_us).ok());
+            self.current.take().or_else(|| self.trial(plan, index, point.value, shift).ok());
         let Some(mut trial) = trial else {
             return Some(FinishedRun { point, outcome: RunOutcome::unknown("outcome.invalid") });
         };
@@ -235,11 +242,11 @@ impl Series {
         plan: &Plan,
         index: usize,
         value: u64,
-        shift_us: u64,
+        shift: Shift,
     ) -> Result<Trial, Failure> {
         match &mut self.variation {
             Variation::Moment(moved) => Ok(moved.trial(plan, index)),
-            Variation::Value(changed) => changed.trial(plan, value, shift_us),
+            Variation::Value(changed) => changed.trial(plan, value, shift),
         }
     }
 
@@ -272,14 +279,20 @@ impl Series {
             timings.describe(&mut result);
         }
         bands::describe(&comparison, &self.faults, &mut result);
-        if result.measure.is_none() && result.question == Some(Question::Outage) {
-            result.caveats.push(Phrase::new("sweep.sinceFirstMoment"));
+        if result.question == Some(Question::Outage) {
+            if result.measure.is_none() {
+                result.caveats.push(Phrase::new("sweep.sinceFirstMoment"));
+            }
+            if comparison.known().any(|run| run.outage_us == Some(0)) {
+                result.caveats.push(Phrase::new("sweep.delays"));
+            }
         }
         result
     }
 
     pub(super) fn preview(&mut self, plan: &Plan, index: usize) -> Result<Simulation, Failure> {
-        let mut trial = self.trial(plan, index, self.outline.points[index].value, 0)?;
+        let mut trial =
+            self.trial(plan, index, self.outline.points[index].value, Shift::default())?;
         if let Variation::Value(_) = self.variation {
             trial.finish(plan);
         }
@@ -291,7 +304,7 @@ impl Series {
         let (given, mut trial) = match &self.variation {
             Variation::Moment(moved) => (plan.given.clone(), moved.recorded_trial(plan, index)?),
             Variation::Value(changed) => {
-                (changed.given(plan, value), changed.trial(plan, value, 0)?)
+                (changed.given(plan, value), changed.trial(plan, value, Shift::default())?)
             }
         };
         trial.rerun.taken.get_or_insert_default();

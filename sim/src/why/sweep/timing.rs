@@ -1,7 +1,8 @@
 //! Tries each value with its faults at other start times.
 //!
 //! A timeout counts from the last heartbeat, and ends at a tick. An answer thus belongs to the
-//! moment of a fault between two heartbeats, and not to the value alone.
+//! moment of a fault between two heartbeats, and not to the value alone. If a client's heartbeats
+//! keep step with the ticks, it also belongs to the moment at which that client connects.
 
 use super::answers::{Answer, Comparison, Harm, Inquiry};
 use super::edges::FinishedRun;
@@ -14,10 +15,21 @@ use crate::why::wording::Phrase;
 const FEW: usize = 8;
 const MANY: usize = 55;
 const GOLDEN_RATIO_PPM: u64 = 618_034;
+/// The fraction of the square root of 2, whose multiples are independent of those.
+const SILVER_RATIO_PPM: u64 = 414_214;
 /// The shifts are multiples of this time.
 const SHIFT_STEP_US: u64 = 10_000;
 /// A long run is repeated less often, so that its repetitions have about this many steps.
 const STEPS_MAX: u64 = 4_000_000;
+
+/// How much later than in the run itself its actions are taken.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(super) struct Shift {
+    /// For all actions from the first one of a client.
+    pub(super) clients_us: u64,
+    /// In addition, for all actions from the first fault.
+    pub(super) faults_us: u64,
+}
 
 /// The answers of one value.
 #[derive(Debug)]
@@ -26,7 +38,7 @@ struct Tally {
     answers: Vec<(Answer, usize)>,
     /// Includes the runs without an outcome.
     attempts: usize,
-    /// The first shift that has changed the answer.
+    /// The first shift of the faults alone that has changed the answer.
     changing_shift_us: Option<u64>,
 }
 
@@ -96,9 +108,17 @@ impl Timings {
     }
 
     /// Returns the next shift for a run whose heartbeats and ticks repeat within `period_us`.
-    pub(super) fn next_shift_us(&self, index: usize, period_us: u64) -> u64 {
-        let ppm = self.tallies[index].attempts as u64 * GOLDEN_RATIO_PPM % 1_000_000;
-        (period_us / SHIFT_STEP_US * ppm / 1_000_000).max(1) * SHIFT_STEP_US
+    /// The first few move only the faults, so that a reader can repeat one by editing a line.
+    pub(super) fn next_shift(&self, index: usize, period_us: u64, tick_us: u64) -> Shift {
+        let attempts = self.tallies[index].attempts;
+        let part_of = |whole_us: u64, ratio_ppm: u64| {
+            let ppm = attempts as u64 * ratio_ppm % 1_000_000;
+            (whole_us / SHIFT_STEP_US * ppm / 1_000_000).max(1) * SHIFT_STEP_US
+        };
+        Shift {
+            clients_us: if attempts < FEW { 0 } else { part_of(tick_us, SILVER_RATIO_PPM) },
+            faults_us: part_of(period_us, GOLDEN_RATIO_PPM),
+        }
     }
 
     /// Takes the outcome of that run with that shift.
@@ -106,7 +126,7 @@ impl Timings {
         &mut self,
         runs: &[FinishedRun],
         inquiry: &Inquiry,
-        (index, shift_us): (usize, u64),
+        (index, shift): (usize, Shift),
         shifted: &RunOutcome,
     ) {
         let mut answers = answers_of(runs, Some(shifted), inquiry, self.own);
@@ -119,7 +139,9 @@ impl Timings {
             tally.answers[0].1 += 1;
             return;
         }
-        tally.changing_shift_us.get_or_insert(shift_us);
+        if shift.clients_us == 0 {
+            tally.changing_shift_us.get_or_insert(shift.faults_us);
+        }
         match tally.answers.iter_mut().find(|it| it.0 == answer) {
             Some((_, count)) => *count += 1,
             None => tally.answers.push((answer, 1)),

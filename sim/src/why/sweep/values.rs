@@ -10,6 +10,7 @@ use zablab_core::types::{MonoTime, ServerId};
 use super::faults::PlannedFault;
 use super::original_run::OriginalRun;
 use super::starts::StartSeries;
+use super::timing::Shift;
 use super::trial::Trial;
 use super::variable_name::VariableName;
 use super::variables::Variable;
@@ -127,17 +128,21 @@ impl ChangedValue {
         self.first_shifted.is_some() && self.variable.name != VariableName::Servers
     }
 
+    /// Returns `tickTime` in the run with a value.
+    pub(super) fn tick_us(&self, value: u64) -> u64 {
+        if self.variable.name == VariableName::TickTime { value } else { self.tick_us }
+    }
+
     /// Returns the time in which heartbeats and ticks fall in every way, with a value. That takes
     /// several of each, because their intervals need not divide each other.
     pub(super) fn period_us(&self, value: u64) -> u64 {
-        let (tick_us, timeout_us) = match self.variable.name {
-            VariableName::TickTime => (value, self.session_timeout_us),
+        let timeout_us = match self.variable.name {
             VariableName::SessionTimeout
             | VariableName::MinSessionTimeout
-            | VariableName::MaxSessionTimeout => (self.tick_us, value),
-            _ => (self.tick_us, self.session_timeout_us),
+            | VariableName::MaxSessionTimeout => value,
+            _ => self.session_timeout_us,
         };
-        (tick_us * HEARTBEATS_PER_TIMEOUT).max(timeout_us)
+        (self.tick_us(value) * HEARTBEATS_PER_TIMEOUT).max(timeout_us)
     }
 
     /// Returns the settings of the run with a value.
@@ -154,8 +159,8 @@ impl ChangedValue {
         given
     }
 
-    /// Returns the start of the run with a value, whose faults begin `shift_us` later.
-    pub(super) fn trial(&self, plan: &Plan, value: u64, shift_us: u64) -> Result<Trial, Failure> {
+    /// Returns the start of the run with a value and a shift.
+    pub(super) fn trial(&self, plan: &Plan, value: u64, shift: Shift) -> Result<Trial, Failure> {
         let mut operations = plan.operations.clone();
         let mut end_us = plan.end.at_us;
         let is_spaced = self.variable.name == VariableName::StartInterval;
@@ -165,17 +170,17 @@ impl ChangedValue {
             Some(starts) => end_us = starts.space(plan, &mut operations, value),
             None => self.change(plan, &mut operations, value),
         }
-        if let Some(first) = self.first_shifted
-            && shift_us > 0
-        {
+        let mut shift_us = 0;
+        if let Some(first) = self.first_shifted {
             // Spacing the starts can add operations before that one.
             let is_after_starts = starts.as_ref().is_some_and(|it| it.first() < first);
             let added = if is_after_starts { operations.len() - plan.operations.len() } else { 0 };
             let first = first + added;
-            for operation in &mut operations[first..] {
-                operation.moment.at_us += shift_us;
-            }
-            detach(&mut operations, first);
+            let is_of_client = |it: &Operation| matches!(it.steps.first(), Some(Step::Act { .. }));
+            let first_of_client = operations[..first].iter().position(is_of_client);
+            postpone(&mut operations, first_of_client.unwrap_or(first), shift.clients_us);
+            postpone(&mut operations, first, shift.faults_us);
+            shift_us = shift.clients_us + shift.faults_us;
             end_us += shift_us;
         }
         for operation in operations.iter_mut().filter(|it| it.is_immediate) {
@@ -302,11 +307,7 @@ fn move_repair(
             Some(repair) => repair.start,
             None => operations.partition_point(|it| it.moment.at_us < start_us + own_us),
         };
-        let first = first.max(fault.operations.end);
-        for operation in &mut operations[first..] {
-            operation.moment.at_us += new_us - own_us;
-        }
-        detach(operations, first);
+        postpone(operations, first.max(fault.operations.end), new_us - own_us);
     } else if let Some(repair) = repair {
         let first = operations.partition_point(|it| it.moment.at_us <= start_us + new_us);
         for operation in &mut operations[repair.clone()] {
@@ -316,6 +317,17 @@ fn move_repair(
         detach(operations, first);
         detach(operations, repair.end);
     }
+}
+
+/// Takes the operations from an index on later.
+fn postpone(operations: &mut [Operation], first: usize, us: u64) {
+    if us == 0 {
+        return;
+    }
+    for operation in &mut operations[first..] {
+        operation.moment.at_us += us;
+    }
+    detach(operations, first);
 }
 
 /// Lets an operation depend on its time alone, because its distance from the previous one has

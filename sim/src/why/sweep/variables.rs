@@ -75,6 +75,12 @@ impl Variable {
         all
     }
 
+    /// States the number of a fault, on which the answers of another number's sweep depend.
+    pub(super) fn premise(&self) -> Option<Phrase> {
+        let value = self.scale.unit.format(self.fault.and(self.own)?);
+        Some(Phrase::new("sweep.premise").part("subject", self.label.clone()).value(&value))
+    }
+
     /// Widens the scale, if the run's own value lies at its end or beyond.
     fn around(
         name: VariableName,

@@ -38,6 +38,7 @@
   let { sweep, result, scene, isNarrow, controls }: Props = $props();
 
   const FILLS: readonly Fill[] = ["all", "some", "none"];
+  const PREMISES_MAX = 2;
 
   const bands = $derived(wordBands(scene, result));
   const current = $derived(bandAt(bands, sweep.selected));
@@ -46,6 +47,10 @@
   const name = $derived(phraseText(scene, result.subject));
   const axisName = $derived(result.unit === "ticks" ? t("whatIf.axis.ticks", { name }) : name);
   const measureName = $derived(t(`whatIf.${measureOf(scene, result)}.axis`));
+  const conclusion = $derived(asSentences([optionalText(scene, result.conclusion)]));
+  const premises = $derived(
+    asSentences(result.premises.slice(0, PREMISES_MAX).map((one) => phraseText(scene, one))),
+  );
   const notes = $derived(result.notes.map((note) => aboutRuns(note, ownStartText(note))));
 
   /** A value without the note may well have it at another start time. */
@@ -76,7 +81,10 @@
   <div class="board board-frame">
     <div class="head flex-row">
       <QuestionSelect {sweep} {result} {scene} />
-      <p data-conclusion>{asSentences([optionalText(scene, result.conclusion)])}</p>
+      <p data-conclusion>
+        {conclusion && sweep.status !== "done" ? t("whatIf.soFar", { conclusion }) : conclusion}
+      </p>
+      {#if premises}<p class="premises">{premises}</p>{/if}
     </div>
     <div class="legend flex-row" aria-hidden="true">
       {#each FILLS as fill (fill)}
@@ -142,6 +150,11 @@
     padding: 0.625rem var(--inset) 0;
     font-weight: 700;
     line-height: 1.25;
+  }
+
+  .premises {
+    font-size: var(--t-14);
+    font-weight: 400;
   }
 
   .note {

@@ -147,7 +147,7 @@ export function borderText(scene: Scene, result: SweepResult, point: number): st
 
   const value = valueText(result, point);
   if (after.is_edge) {
-    const dependsOnTiming = [before, after].some((one) => one.changes_if_later_us !== null);
+    const dependsOnTiming = [before, after].some((one) => one.shares.length > 0);
     return t(dependsOnTiming ? "whatIf.values.fromInRun" : "whatIf.values.from", { value });
   }
   return t("whatIf.values.between", { before: valueText(result, point - 1), value });

@@ -1,5 +1,5 @@
 // Finds what a topic names among the faults and values of a run.
-import type { MovableFault, Variables } from "../../types";
+import type { MovableFault, VariableName, Variables } from "../../types";
 import type { SweepChoice } from "../record/branching-run";
 import type { Topic } from "./what-if.svelte";
 
@@ -15,8 +15,9 @@ export function choiceFor(topic: Topic, variables: Variables, cursor: number): S
   const named = variables.values.filter(
     ({ name }) => topic.value === "any" || topic.value === name,
   );
+  const preferred = preferredValue(topic, variables);
   const variable =
-    named.find((one) => one.fault === null && one.name === topic.preferred) ??
+    named.find((one) => one.fault === null && one.name === preferred) ??
     named.find((one) => one.fault !== null && one.fault === fault) ??
     named.find(({ name }) => name === variables.suggested) ??
     named[0];
@@ -62,6 +63,13 @@ export function alternativesTo(
 
 export function valueChoice({ name, fault }: Variables["values"][number]): SweepChoice {
   return fault === null ? { value: name } : { value: name, fault };
+}
+
+/** A pause is given, whereas the session timeout that must outlast it is a choice. */
+function preferredValue(topic: Topic, { suggested }: Variables): VariableName | undefined {
+  if (topic.preferred || topic.fault !== undefined) return topic.preferred;
+  const isAsked = topic.about === "session" || topic.about === "holders";
+  return isAsked || suggested === "session-timeout" ? "session-timeout" : undefined;
 }
 
 function preferredFault(topic: Topic, variables: Variables): number | null {
