@@ -118,6 +118,15 @@ fn a_safe_timeout_does_not_depend_on_when_the_client_connected() {
 }
 
 #[test]
+fn a_server_that_waits_to_resend_its_vote_is_not_left_out() {
+    let script = "zablab script 2; given servers 5; given reconfig on; given skip-acl on; \
+        given established; a: connect 1,2; advance 1s; crash 3; a: reconfig leaving 4; \
+        advance 3s; crash 2 for 20s; advance 3s; a: create /x; advance 50s";
+    let (_, output) = vary(&[script], "--line 11 --setting duration --about server");
+    assert!(output.contains("joins it later") && !output.contains("S4 is left out"), "{output}");
+}
+
+#[test]
 fn a_measurement_that_is_not_over_says_for_how_long_it_was_watched() {
     let script =
         "zablab script 2; given established; crash 1; advance 3s; pause 2 for 14s; advance 30s";

@@ -114,7 +114,10 @@ impl Draft {
         outline.unit = Some(variable.scale.unit.name());
         outline.measure = Some(measure);
         outline.premises = premises;
-        outline.has_waits = measure == Measure::Outage && end.clients().next().is_some();
+        // An idle client's wait says nothing about a slow disk or link.
+        outline.has_waits = measure == Measure::Outage
+            && end.clients().next().is_some()
+            && !variable.name.is_speed();
         let has_size = end.config().data_size().is_some();
         outline.model_limits =
             Some(Phrase::new(if has_size { "sweep.model.sized" } else { "sweep.model" }));

@@ -9,6 +9,7 @@ use crate::script::ActionTarget;
 use crate::simulation::ids::Host;
 use crate::simulation::step::Step;
 use crate::simulation::world::World;
+use crate::simulation::world::availability::is_running;
 use crate::why::plan::{Moment, Plan};
 use crate::why::readiness::Readiness;
 use crate::why::rerun::{Progress, Rerun};
@@ -117,7 +118,7 @@ impl Trial {
             let has_recovered =
                 !has_more_faults && simulation.idle_us() >= QUIET_US && is_healthy(world);
             let mut patience_us = longest_wait_us(world) + synchronization_us(world);
-            if is_recovering(world) {
+            if is_recovering(world) || awaits_notification(world) {
                 patience_us = patience_us.max(RECOVERY_MAX_US);
             }
             let has_waited = self.check_at_us >= self.last_change_us + patience_us;
@@ -155,6 +156,13 @@ impl Trial {
         self.postponed_us += delay_us;
         self.check_at_us += delay_us;
     }
+}
+
+/// Returns true if a LOOKING server may only be waiting to resend its vote, for up to a minute.
+fn awaits_notification(world: &World) -> bool {
+    let net = world.net();
+    let is_looking = |sid| world.role(sid) == Some(Role::Looking) && is_running(world, sid);
+    !net.has_blocks() && world.nodes().any(|(sid, _)| is_looking(sid))
 }
 
 /// Returns true during an outage, and while the clients may still be reconnecting after it.

@@ -60,6 +60,13 @@ impl Variable {
                 all.push(Variable { given: Some(setting.given), ..variable });
             }
         }
+        let slows_every_disk = |it: &PlannedFault| {
+            matches!(it.candidate.fault(), Some(Fault::SlowDisk { .. }))
+                && hits_every_server(it, config)
+        };
+        if faults.iter().any(slows_every_disk) {
+            all.retain(|it| it.name != VariableName::DiskLatency);
+        }
         all.extend(session_timeout(&run));
         all.extend(lock_timeout(&run));
         if run.is_ensemble() {
@@ -180,6 +187,13 @@ fn session_timeout(run: &OriginalRun<'_>) -> Option<Variable> {
     Some(variable.with_default(Some(u64::from(SESSION_TIMEOUT_MS) * 1000)))
 }
 
+fn hits_every_server(fault: &PlannedFault, config: &SimConfig) -> bool {
+    let targets = &fault.candidate.targets;
+    let servers = targets.hosts.iter().filter(|it| matches!(it, Host::Server(_)));
+    let is_start = matches!(fault.candidate.fault(), Some(Fault::Start { .. }));
+    !is_start && !targets.is_link() && servers.count() == config.servers.len()
+}
+
 fn lock_timeout(run: &OriginalRun<'_>) -> Option<Variable> {
     let mut timeouts_us = Vec::new();
     for op in run.client_operations() {
@@ -210,13 +224,17 @@ fn server_count(plan: &Plan, config: &SimConfig) -> Option<Variable> {
         return None;
     }
 
+    let own = config.servers.len() as u64;
     let mut fewest = 2;
     for fault in PlannedFault::all(plan) {
         let first = fault.candidate.fault();
-        if matches!(
-            first,
-            Some(Fault::Partition { .. } | Fault::ZooCfg { .. } | Fault::Myid { .. })
-        ) {
+        // Such a fault would miss the added servers.
+        if hits_every_server(&fault, config)
+            || matches!(
+                first,
+                Some(Fault::Partition { .. } | Fault::ZooCfg { .. } | Fault::Myid { .. })
+            )
+        {
             return None;
         }
         let targets = &fault.candidate.targets;
@@ -227,7 +245,6 @@ fn server_count(plan: &Plan, config: &SimConfig) -> Option<Variable> {
         }
     }
 
-    let own = config.servers.len() as u64;
     let scale = Scale::new(Unit::Servers, fewest, SERVERS_MAX.max(own));
     let values: Vec<u64> = (scale.min..=scale.max).collect();
     if values.len() < 2 {
