@@ -195,3 +195,11 @@ fn an_expiry_without_a_quorum_names_who_has_logged_it() {
     let account = account_in(&explain_harm(&text, 2));
     assert!(account.contains("S1, S3 and S4 log 1:"), "{account}");
 }
+
+#[test]
+fn an_outage_after_a_reconfig_names_the_voters() {
+    let settings = "given servers 5; given reconfig on; given skip-acl on";
+    let faults = "c1: reconfig leaving 2,3; advance 5s; crash 1,4; advance 20s";
+    let account = account_in(&explain_kind(&script_of(&[settings, START, faults]), "no-quorum"));
+    assert!(account.contains("the voters are now S1, S4 and S5"), "{account}");
+}

@@ -258,6 +258,9 @@ impl Historian {
         for (at, line) in lines.finish() {
             let rows = match line.kind {
                 LineKind::Action if at < from => &mut earlier,
+                _ if at < from && line.sentences.iter().any(|it| scope.is_new_quorum(it)) => {
+                    &mut events
+                }
                 // The outcome of a failed write can be decided long after its error.
                 _ if at < from || at > scope.to && !scope.is_verdict(&line) => continue,
                 _ => &mut events,

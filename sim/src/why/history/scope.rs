@@ -102,6 +102,11 @@ impl Scope {
         })
     }
 
+    /// Returns true if a statement names the voters of the elections that the history follows.
+    pub(super) fn is_new_quorum(&self, statement: &Statement) -> bool {
+        self.is_about_ensemble && matches!(statement.sentence, Sentence::NewVoters { .. })
+    }
+
     /// Returns the sentences of a line that concern the harm.
     pub(super) fn select(&self, line: LineFrame) -> Vec<Statement> {
         let is_own = |host: &Host| self.hosts.contains(host);
@@ -117,7 +122,7 @@ impl Scope {
             match line.kind {
                 // A message or a session has a name only at its own step.
                 _ if statement.sentence.args().0.iter().any(|(_, arg)| is_transient(arg)) => false,
-                _ if self.is_paxos => true,
+                _ if self.is_paxos || self.is_new_quorum(statement) => true,
                 _ if let Sentence::Persisted { .. } = statement.sentence
                     && has_uncommitted_expiry =>
                 {

@@ -238,12 +238,7 @@ impl Sweep {
         let mut variables = Variable::all(plan, end.config(), &faults);
         let index = variables.iter().position(|it| it.name == name && it.fault == self.topic.fault);
         let variable = variables.remove(index.ok_or(SweepError::Unknown("value"))?);
-        // Two labels such as "the length of the partition" could not be told apart.
-        let is_unique = |one: &&Variable| {
-            let all = variables.iter().chain([&variable]);
-            all.filter(|it| it.label.key == one.label.key).count() == 1
-        };
-        let premises = variables.iter().filter(is_unique).filter_map(Variable::premise).collect();
+        let premises = variables.iter().filter_map(Variable::premise).collect();
         let measure = self.topic.measure.unwrap_or_else(|| Measure::default_for(name, plan, end));
         self.start_series(Draft::of_values(plan, variable, fault, measure, premises, end))
     }

@@ -8,6 +8,7 @@ use super::answers::{Answer, Comparison, Harm, Inquiry};
 use super::edges::FinishedRun;
 use super::outcome::RunOutcome;
 use super::result::{Limit, SweepResult, Tone};
+use super::values::Shift;
 use crate::why::wording::Phrase;
 
 /// The start times for every value, and for those near a change of the answer. Multiples of the
@@ -21,15 +22,6 @@ const SILVER_RATIO_PPM: u64 = 414_214;
 const SHIFT_STEP_US: u64 = 10_000;
 /// A long run is repeated less often, so that its repetitions have about this many steps.
 const STEPS_MAX: u64 = 4_000_000;
-
-/// How much later than in the run itself its actions are taken.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(super) struct Shift {
-    /// For all actions from the first one of a client.
-    pub(super) clients_us: u64,
-    /// In addition, for all actions from the first fault.
-    pub(super) faults_us: u64,
-}
 
 /// The answers of one value.
 #[derive(Debug)]

@@ -10,7 +10,6 @@ use zablab_core::types::{MonoTime, ServerId};
 use super::faults::PlannedFault;
 use super::original_run::OriginalRun;
 use super::starts::StartSeries;
-use super::timing::Shift;
 use super::trial::Trial;
 use super::variable_name::VariableName;
 use super::variables::Variable;
@@ -89,6 +88,15 @@ fn slowest_write(world: &World, start: MonoTime) -> Measurement {
 
 fn is_failure(plan: &Plan, operation: &Operation) -> bool {
     plan.candidates[operation.candidate].is_failure()
+}
+
+/// How much later than in the run itself its actions are taken.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(super) struct Shift {
+    /// For all actions from the first one of a client.
+    pub(super) clients_us: u64,
+    /// In addition, for all actions from the first fault.
+    pub(super) faults_us: u64,
 }
 
 #[derive(Debug)]

@@ -84,7 +84,10 @@ impl Variable {
 
     /// States the number of a fault, on which the answers of another number's sweep depend.
     pub(super) fn premise(&self) -> Option<Phrase> {
-        let value = self.scale.unit.format(self.fault.and(self.own)?);
+        // These labels do not say which fault they mean.
+        let is_named = !matches!(self.label.key, "value.lasting" | "value.blocked");
+        let own = self.fault.and(self.own).filter(|it| is_named && *it > 0)?;
+        let value = self.scale.unit.format(own);
         Some(Phrase::new("sweep.premise").part("subject", self.label.clone()).value(&value))
     }
 
@@ -151,7 +154,7 @@ fn of_fault(plan: &Plan, fault: &PlannedFault, limit_us: u64) -> Option<Variable
             let key = match first {
                 Fault::Crash { .. } | Fault::PowerOff { .. } => "value.down",
                 Fault::Pause { .. } => "value.paused",
-                Fault::Firewall { .. } => "value.lasting",
+                Fault::Firewall { .. } | Fault::BlockPort { .. } => "value.lasting",
                 _ if first.lasts_until().is_some() => "value.lasting",
                 _ => "value.blocked",
             };
