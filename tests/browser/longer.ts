@@ -31,7 +31,9 @@ export const clipped = (page: Page): Promise<string[]> =>
         around && own.width > 0;
         around = around.parentElement
       ) {
-        const { overflow, textOverflow } = getComputedStyle(around);
+        const { clipPath, overflow, textOverflow } = getComputedStyle(around);
+        // Only for screen readers.
+        if (clipPath === "inset(50%)") return false;
         if (/auto|scroll/.test(overflow) || textOverflow === "ellipsis") return false;
         if (overflow === "visible" && !around.matches(".button")) continue;
         const box = around.getBoundingClientRect();
