@@ -9,7 +9,7 @@ use core::fmt;
 use core::str::FromStr;
 
 use super::keys::ConfigReader;
-use super::{Config, ConfigError};
+use super::{Config, ConfigError, DefaultsRevision};
 
 /// The key that selects a set of defaults in `zoo.cfg`.
 const DEFAULTS_KEY: &str = "defaults";
@@ -59,6 +59,8 @@ pub struct Precautions {
     pub requires_contact: bool,
     /// Whether the driver gives a standalone server a secret for its session passwords.
     pub hides_passwords: bool,
+    /// The form of these rules and of `enforceQuota`. No key of `zoo.cfg` changes it.
+    pub revision: DefaultsRevision,
 }
 
 impl Defaults {

@@ -49,7 +49,7 @@ pub use load_limits::{LoadControl, LoadLimits};
 pub use membership::Membership;
 pub use protocol::{KeyUsage, ProtocolConfig};
 pub use quorum_auth::QuorumAuth;
-pub use revision::Revision;
+pub use revision::{DefaultsRevision, Revision};
 pub use sockets::{BIND_RETRY_S, LISTEN_BACKLOG, SocketConfig};
 pub use sources::{ConfigLoadError, JavaOption, Sources};
 pub use storage::{Compression, FilesConfig};

@@ -6,7 +6,7 @@
 
 mod deadlines;
 
-use super::Revision;
+use super::{Config, DefaultsRevision, Revision};
 
 impl Revision {
     /// Returns whether elections, reported zxids, synchronization modes and timeouts are those of
@@ -19,5 +19,13 @@ impl Revision {
     /// whether the simulator then recovers exactly like the real server.
     pub fn protects_synced_data(self) -> bool {
         self.number() >= 3
+    }
+}
+
+impl Config {
+    /// Returns whether the safer defaults that are on have the rules of 0.7.0. They do in every
+    /// protocol revision before 4.
+    pub fn has_first_defaults_revision(&self) -> bool {
+        self.precautions.revision == DefaultsRevision::First || !self.revision.matches_zookeeper()
     }
 }

@@ -31,3 +31,15 @@ impl Revision {
         self.0
     }
 }
+
+/// A revision of the rules that the [safer defaults](super::Precautions) turn on.
+///
+/// It changes nothing while those rules are off. A real server always runs the latest one.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, Default)]
+pub enum DefaultsRevision {
+    /// The rules of 0.7.0.
+    First = 1,
+    /// The rules of the real server.
+    #[default]
+    Second = 2,
+}

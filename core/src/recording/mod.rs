@@ -25,7 +25,7 @@ pub use check::Check;
 pub use reader::{Reader, RecordingError};
 
 use crate::config::defaults::setting_lines;
-use crate::config::{Config, ConfigError, Defaults, Revision, ServerConfig};
+use crate::config::{Config, ConfigError, Defaults, DefaultsRevision, Revision, ServerConfig};
 use crate::process::Input;
 use crate::storage::FileId;
 use crate::types::{ConnId, Now, ServerId, WriteSeq, Xid};
@@ -43,6 +43,8 @@ pub(crate) const RECORD_BYTES_MAX: usize = 64 << 20;
 /// Precedes the limits that a server appends to its recorded `zoo.cfg`. The empty line ends a
 /// continued one.
 const LOAD_LIMITS_HEADING: &str = "\n\n# Effective load limits\n";
+/// Precedes the safer defaults in a [`Start::zoo_cfg`]. That of 0.7.0 named no revision.
+const SETTINGS_HEADING: &str = "# Effective settings, defaults revision 2\n";
 
 /// One entry of a recording.
 #[derive(Clone, Debug)]
@@ -228,6 +230,7 @@ pub fn server_config(
 ) -> Result<ServerConfig, ConfigError> {
     let mut config = ServerConfig::parse(&replayed_zoo_cfg(zoo_cfg), Some(&server.to_string()))?;
     config.core.revision = revision;
+    config.core.precautions.revision = defaults_revision(zoo_cfg);
     Ok(config)
 }
 
@@ -240,7 +243,8 @@ pub fn recorded_zoo_cfg(zoo_cfg: &str, config: &Config) -> String {
     };
     let text: String = zoo_cfg.split_inclusive('\n').filter(|line| !has_password(line)).collect();
     let limits = config.load.limits().unwrap_or_default().to_lines();
-    format!("{text}{LOAD_LIMITS_HEADING}{limits}# Effective settings\n{}", setting_lines(config))
+    let settings = setting_lines(config);
+    format!("{text}{LOAD_LIMITS_HEADING}{limits}{SETTINGS_HEADING}{settings}")
 }
 
 /// Returns the text from which a replay reads a [`Start::zoo_cfg`]. Releases up to 0.6.0 had
@@ -253,6 +257,15 @@ pub fn replayed_zoo_cfg(zoo_cfg: &str) -> String {
 /// to 0.4.0 did not, and did not record them.
 pub fn has_load_limits(zoo_cfg: &str) -> bool {
     zoo_cfg.contains(LOAD_LIMITS_HEADING)
+}
+
+/// Returns the revision of the safer defaults with which the server of a [`Start::zoo_cfg`] ran.
+pub fn defaults_revision(zoo_cfg: &str) -> DefaultsRevision {
+    if zoo_cfg.contains(SETTINGS_HEADING) {
+        DefaultsRevision::Second
+    } else {
+        DefaultsRevision::First
+    }
 }
 
 /// The stored codes of [`Content`].

@@ -3,6 +3,7 @@
 //!
 //! [`crate::runs::open`] replays a run.
 
+mod defaults_revision;
 pub(crate) mod file;
 mod given_ballots;
 pub(crate) mod moves;

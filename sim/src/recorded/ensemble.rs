@@ -2,9 +2,10 @@
 
 use zablab_core::config::dynamic::STATIC_FILE;
 use zablab_core::config::{
-    Config, ElectionAlg, FeatureFlags, HostPort, LoadControl, Membership, ProtocolConfig, Revision,
+    Config, ElectionAlg, FeatureFlags, HostPort, LoadControl, Membership, Precautions,
+    ProtocolConfig, Revision,
 };
-use zablab_core::recording::{has_load_limits, replayed_zoo_cfg};
+use zablab_core::recording::{defaults_revision, has_load_limits, replayed_zoo_cfg};
 use zablab_core::types::{ServerId, WallMs};
 
 use super::stop::Stop;
@@ -93,7 +94,8 @@ pub(super) fn server_settings(
     };
     let load = if has_load_limits(zoo_cfg) { core.load } else { LoadControl::Eager };
     let features = FeatureFlags { accepts_hashed_passwords: true, ..core.features };
-    let config = Config { revision: world.timing.revision, load, features, ..core };
+    let precautions = Precautions { revision: defaults_revision(zoo_cfg), ..core.precautions };
+    let config = Config { revision: world.timing.revision, load, features, precautions, ..core };
     Ok(ServerSettings { membership, config })
 }
 

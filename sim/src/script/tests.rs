@@ -34,6 +34,7 @@ const GIVEN: &[&str] = &[
     "given skip-acl on",
     "given extended-types on",
     "given enforce-quota on",
+    "given defaults-revision 1",
     "given joining 4,5",
     "given site eu-west-1: 1,2",
     "given site \"rack 2\": 3",

@@ -172,6 +172,7 @@ pub(super) fn of_setting(setting: &Given) -> Option<(Class, Phrase)> {
         | Given::Clients(_)
         | Given::Established(_)
         | Given::Revision(_)
+        | Given::DefaultsRevision(_)
         | Given::Seed(_)
         | Given::Scheduler(_)
         | Given::Exercise(_) => return None,

@@ -8,7 +8,7 @@ use zablab_core::types::MonoTime;
 use super::moves::Move;
 use super::run::{Branch, BranchPosition, RecordedRun, RunNames};
 use super::story::{Story, StoryMark};
-use super::{AUTO_STEPS_MAX, BRANCHES_MAX, MOVES_MAX, given_ballots};
+use super::{AUTO_STEPS_MAX, BRANCHES_MAX, MOVES_MAX, defaults_revision, given_ballots};
 use crate::script::parsing::parse::parse_line;
 use crate::script::syntax::ast::{Command, Given};
 use crate::script::{LINE_LEN_MAX, LINES_MAX, ParseError, RequestBudget};
@@ -27,12 +27,16 @@ pub(super) fn write(run: &RecordedRun) -> String {
         text.push('\n');
     };
 
-    let (given, has_marker) = given_ballots::to_stored(&run.given, &run.branches);
+    let (given, has_defaults_marker) = defaults_revision::to_stored(&run.given);
+    let (given, has_rounds_marker) = given_ballots::to_stored(given, &run.branches);
     for given in given {
         line(format_args!("given {given}"));
     }
-    if has_marker {
+    if has_rounds_marker {
         line(format_args!("{}", given_ballots::MARKER));
+    }
+    if has_defaults_marker {
+        line(format_args!("{}", defaults_revision::MARKER));
     }
     for branch in &run.branches {
         match branch.from {
@@ -86,12 +90,11 @@ pub(super) fn read(text: &str) -> Result<RecordedRun, ParseError> {
 
     let core = lines.value("core")?;
     let given = lines.parse_given_lines()?;
-    let has_marker = lines.peek() == Some(given_ballots::MARKER);
-    if has_marker {
-        lines.take();
-    }
+    let has_rounds_marker = lines.take_marker(given_ballots::MARKER);
+    let has_defaults_marker = lines.take_marker(defaults_revision::MARKER);
     let branches = lines.parse_branches()?;
-    let given = given_ballots::from_stored(given, has_marker, &branches);
+    let given = given_ballots::from_stored(given, has_rounds_marker, &branches);
+    let given = defaults_revision::from_stored(given, has_defaults_marker);
 
     let cursor = lines.value("cursor")?;
     let cursor = match cursor.split_once(' ').and_then(|(branch, at)| parse_position(branch, at)) {
@@ -133,6 +136,15 @@ impl<'a> Lines<'a> {
         let line = self.peek();
         self.at += 1;
         line
+    }
+
+    /// Consumes the next line if it is `marker`, and returns whether it was.
+    fn take_marker(&mut self, marker: &str) -> bool {
+        let is_next = self.peek() == Some(marker);
+        if is_next {
+            self.at += 1;
+        }
+        is_next
     }
 
     /// Returns an error for the most recently consumed line.

@@ -398,6 +398,7 @@ impl Builder {
             Given::LocalSessionsUpgrading(on) => timing.sessions.upgrades = *on,
             Given::SyncQuorum(on) => timing.precautions.sync_quorum = *on,
             Given::Revision(revision) => timing.revision = *revision,
+            Given::DefaultsRevision(revision) => timing.precautions.revision = *revision,
             Given::ElectionAlg(algorithm) => timing.election = *algorithm,
             Given::CommitLog(at, first, last) => {
                 self.update_servers(at, |server| server.preset.commit_log = Some((*first, *last)))?;

@@ -4,7 +4,7 @@
 
 pub mod exercise;
 
-use zablab_core::config::{CrossEpochSync, Defaults, ElectionAlg, Revision};
+use zablab_core::config::{CrossEpochSync, Defaults, DefaultsRevision, ElectionAlg, Revision};
 use zablab_core::paxos::{Ballot, Proposal};
 use zablab_core::quorum::GroupId;
 use zablab_core::types::{Epoch, ServerId, Zxid};
@@ -246,6 +246,8 @@ pub enum Given {
     SyncQuorum(bool),
     /// The protocol fixes that the servers apply.
     Revision(Revision),
+    /// The form of the safer defaults that are on.
+    DefaultsRevision(DefaultsRevision),
     /// Whether reads are served without a leader.
     ReadOnlyMode(bool),
     /// Whether new sessions are local to their server.

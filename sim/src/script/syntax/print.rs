@@ -98,6 +98,7 @@ impl Display for Given {
             Given::CrossEpoch(CrossEpochSync::Snap) => write!(f, "cross-epoch snap"),
             Given::CrossEpoch(CrossEpochSync::TruncDiff) => write!(f, "cross-epoch trunc-diff"),
             Given::Defaults(set) => write!(f, "defaults {set}"),
+            Given::DefaultsRevision(it) => write!(f, "defaults-revision {}", *it as u8),
             Given::Autocreate(on) => write!(f, "autocreate {}", on_off(*on)),
             Given::LogDiff(percent) => write!(f, "log-diff {percent}"),
             Given::SyncChunkSize(bytes) => write!(f, "sync-chunk-size {bytes}"),

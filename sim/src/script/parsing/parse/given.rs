@@ -1,6 +1,6 @@
 //! Parses the `given` lines, which describe the initial state.
 
-use zablab_core::config::{CrossEpochSync, ElectionAlg, Revision};
+use zablab_core::config::{CrossEpochSync, DefaultsRevision, ElectionAlg, Revision};
 use zablab_core::paxos::{Ballot, Proposal};
 use zablab_core::quorum::GroupId;
 use zablab_core::types::Epoch;
@@ -27,7 +27,7 @@ const SETTINGS: &str = "servers observers standalone clients seed scheduler tick
     election-alg reconfig skip-acl joining group weight clock-ppm accepted-epoch current-epoch log \
     snapshot round counter commit-log bug paxos promised accepted site latency title question \
     answer hide-future extended-types enforce-quota data-size link-speed disk-speed \
-    global-outstanding-limit max-batch-size container-check-interval defaults";
+    global-outstanding-limit max-batch-size container-check-interval defaults defaults-revision";
 
 pub(super) fn parse_given(tokens: &mut Tokens) -> Result<Given, SyntaxError> {
     let what = tokens.word("a setting name")?;
@@ -97,6 +97,10 @@ pub(super) fn parse_given(tokens: &mut Tokens) -> Result<Given, SyntaxError> {
         "defaults" => match tokens.word("zablab or zookeeper")?.parse() {
             Ok(set) => Ok(Given::Defaults(set)),
             Err(_) => tokens.error_at_previous(Expected::Either(&["zablab", "zookeeper"])),
+        },
+        "defaults-revision" => match tokens.number("a revision", 1, 2)? {
+            1 => Ok(Given::DefaultsRevision(DefaultsRevision::First)),
+            _ => Ok(Given::DefaultsRevision(DefaultsRevision::Second)),
         },
         "autocreate" => Ok(Given::Autocreate(on_off(tokens)?)),
         "read-only-mode" => Ok(Given::ReadOnlyMode(on_off(tokens)?)),
