@@ -7,6 +7,14 @@ inputs:
 runs:
   using: composite
   steps:
+    # A container job runs as root, but the runner's user owns its home and its checkout. Firefox
+    # refuses such a home, and Git such a checkout.
+    - run: |
+        if [ "$(id -u)" = 0 ]; then
+          chown -R 0:0 "$HOME"
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+        fi
+      shell: bash
     - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
       with:
         node-version: 26
