@@ -175,7 +175,8 @@ impl Endpoint {
     /// Resets the packet counts, request latencies and proposal sizes.
     pub fn reset_stats(&mut self) {
         let Stats { elections, proposals, commits, .. } = self.server.stats;
-        let Stats { syncs_diff, syncs_trunc, syncs_snap, .. } = self.server.stats;
+        let Stats { syncs_diff, syncs_trunc, syncs_snap, digest_mismatches, .. } =
+            self.server.stats;
         self.server.stats = Stats {
             elections,
             proposals,
@@ -183,6 +184,7 @@ impl Endpoint {
             syncs_diff,
             syncs_trunc,
             syncs_snap,
+            digest_mismatches,
             proposal_size_last: -1,
             proposal_size_min: -1,
             proposal_size_max: -1,
@@ -240,6 +242,11 @@ impl Endpoint {
         self.peer.committed(&self.server)
     }
 
+    /// Returns the zxid that the driver passes to [`crate::storage::StorageWriter::set_committed`].
+    pub fn commit_bound(&self) -> Zxid {
+        self.server.store.commit_bound.unwrap_or_default().zxid
+    }
+
     /// Returns `currentEpoch`, without the cost of a whole view.
     pub fn current_epoch(&self) -> Epoch {
         self.server.store.epochs().current
@@ -284,6 +291,7 @@ impl Endpoint {
         let resumed = handler(peer, streams, ctx).unwrap_or(seen);
 
         // Any input may have changed the configuration, closed connections or requested writes.
+        peer.report_digest_mismatches(ctx);
         peer.stop_serving_if_leaving(ctx);
         peer.update_election_connections(ctx);
         streams.forget_disconnected(seen, ctx.out);

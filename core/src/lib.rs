@@ -40,7 +40,8 @@
 //! - Take the seed from the operating system's random number generator.
 //! - Load the state with [`storage::recover()`], and run its `repairs` before starting the server.
 //!   To withstand damaged logs, use [`storage::recover_verified`], pass on its `summary`, and call
-//!   [`record_durable_mark`](storage::StorageWriter::record_durable_mark) regularly.
+//!   [`record_durable_mark`](storage::StorageWriter::record_durable_mark) regularly, after
+//!   [`set_committed`](storage::StorageWriter::set_committed).
 //! - Send `Input::Persisted` only after the writes are durable.
 //! - Stop on `Effect::Halt`, which reports a failed write or a violated invariant.
 //! - Call [`set_nonce_key`](endpoint::Endpoint::set_nonce_key) with a fresh secret at every start.

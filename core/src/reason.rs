@@ -52,6 +52,10 @@ reasons! {
     DiskFull = "no space left on the disk",
     SyncFailed = "the sync failed",
     OutOfOrder = "cannot append transaction {}: its zxid does not come after {}",
+    Diverged = "{}. It has stopped, and its snapshots and logs are unchanged. To keep this server's \
+        history: stop the other servers, move their version-2 directories away, remove the file \
+        version-2/diverged from this server's dataDir, and start this server first. To keep the \
+        leader's history: move this server's version-2 directories away, and start it again",
     // A failed login, whose message quotes the client.
     LoginFailed = "{} from {} failed: {}",
     // Recovery.

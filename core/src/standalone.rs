@@ -28,6 +28,8 @@ pub struct Standalone {
 impl Standalone {
     /// Starts serving clients immediately.
     pub(crate) fn start(ctx: &mut Context) -> Standalone {
+        ctx.set_commits_alone(true);
+
         let database = ctx.store.database();
         let config = ctx.config;
         let known = database.sessions.iter().map(|(session, timeout)| (*session, *timeout));

@@ -100,6 +100,9 @@ pub enum Event {
     Truncated { after: Zxid },
     /// A snapshot from the leader replaced the tree.
     SnapshotInstalled { zxid: Zxid },
+    /// The tree's digest after `zxid` is not the `expected` one in that transaction. Further
+    /// mismatches have no event until a digest has matched again.
+    DigestMismatch { zxid: Zxid, expected: u64, actual: u64 },
     // Reconfiguration.
     /// A configuration was proposed and is being persisted.
     ConfigSeen { version: Zxid },
@@ -288,6 +291,10 @@ pub enum RoleExitReason {
     Synced,
     /// A reconfiguration changed this server's role or its leader.
     Reconfigured,
+    /// The leader's history may differ from this server's, which returns to compare their trees.
+    TreeInDoubt,
+    /// The leader lacks data that this server has committed.
+    Diverged,
 }
 
 /// Why the leader rejected a learner. Scripts and trace hashes know the last four as one.

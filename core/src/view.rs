@@ -303,4 +303,6 @@ pub struct Stats {
     pub syncs_trunc: u64,
     /// Learners synchronized by SNAP.
     pub syncs_snap: u64,
+    /// Transactions whose digest did not match the tree.
+    pub digest_mismatches: u64,
 }

@@ -3,6 +3,7 @@
 //! stalled.
 
 mod chunking;
+mod committed_data;
 mod durability;
 mod fuzzy_snapshots;
 mod hung_disks;

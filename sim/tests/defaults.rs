@@ -64,7 +64,7 @@ fn standalone_data_survives_any_timing_of_the_start() {
             start 1
             run for 3m
             expect not up(1) or all(s in 1..3: serving(s) and exists(s, /0-5))
-            expect count(SnapshotInstalled server=1) == 0 and count(Truncated server=1) == 0",
+            expect up(1) or count(SnapshotInstalled server=1) == 0 and count(Truncated server=1) == 0",
             400 + 5 * seed
         );
         assert_eq!(failure(&script, Defaults::Zablab), None, "seed {seed}");

@@ -31,6 +31,7 @@ mod sweep;
 mod timeline;
 mod truth;
 mod unreachable_winner;
+mod unrelated_histories;
 mod vary;
 mod why;
 

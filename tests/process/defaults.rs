@@ -33,36 +33,6 @@ fn an_empty_voter_says_whom_it_waits_for_and_initialize_skips_the_wait() {
 }
 
 #[test]
-fn a_former_standalone_server_stops_with_its_files_unchanged() {
-    let mut ensemble = Ensemble::stopped(3, "");
-    ensemble.configure_members(1, &[], "");
-    ensemble.serve(1);
-    ensemble.write(1, 1);
-    ensemble.inject(Fault::Stop, &[1]);
-    let files = ensemble.data_dir(1).join("version-2");
-    let before = contents(&files);
-
-    ensemble.spawn_with(2, "");
-    ensemble.serve_with(3, "");
-    ensemble.configure(1, "");
-    let log = ensemble.expect_start_failure(1);
-    assert!(log.contains("has only run standalone") && log.contains("start this server first"));
-    assert!(contents(&files) == before, "{:?}", contents(&files).keys());
-
-    // The first remedy of the message.
-    ensemble.inject(Fault::Crash, &[2, 3]);
-    for id in [2, 3] {
-        fs::remove_dir_all(ensemble.data_dir(id).join("version-2")).expect("the server has data");
-    }
-    ensemble.spawn(1);
-    ensemble.wait_for_line(1, "role: Looking");
-    ensemble.spawn(2);
-    ensemble.spawn(3);
-    ensemble.wait_until_all_serve();
-    ensemble.assert_all_replicated();
-}
-
-#[test]
 fn sessions_survive_the_secret_of_a_standalone_server_and_new_ones_need_it() {
     let mut ensemble = Ensemble::configured(1, "");
     ensemble.crash(1);

@@ -15,6 +15,7 @@ mod descriptor_limits;
 mod directories;
 mod disk_faults;
 mod disk_space;
+mod divergence;
 mod explore;
 mod failing_calls;
 mod faults;

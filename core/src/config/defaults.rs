@@ -19,9 +19,11 @@ const ENFORCE_QUOTA: &str = "enforceQuota";
 /// The key of a setting, and its place in the configuration.
 type Setting = (&'static str, fn(&mut Config) -> &mut bool);
 
-const SETTINGS: [Setting; 8] = [
+const SETTINGS: [Setting; 10] = [
     ("election.wait_if_empty", |it| &mut it.precautions.waits_if_empty),
     ("sync.keep_standalone_data", |it| &mut it.precautions.keeps_standalone_data),
+    ("sync.keep_committed", |it| &mut it.precautions.keeps_committed),
+    ("sync.check_digests", |it| &mut it.precautions.checks_digests),
     ("sync.back_off", |it| &mut it.precautions.backs_off),
     ("sync.quorum", |it| &mut it.precautions.sync_quorum),
     ("session.sync_on_resume", |it| &mut it.precautions.syncs_on_resume),
@@ -45,8 +47,12 @@ pub enum Defaults {
 pub struct Precautions {
     /// Whether an empty voter that has seen a history waits for the votes of all other voters.
     pub waits_if_empty: bool,
-    /// Whether a server that has only run standalone stops before a leader can replace its data.
+    /// Whether a former standalone server or sole voter stops unless its leader has its znodes.
     pub keeps_standalone_data: bool,
+    /// Whether a learner stops before it discards a change that it knows to be committed.
+    pub keeps_committed: bool,
+    /// Whether a learner compares its tree with its leader's if their digests differ.
+    pub checks_digests: bool,
     /// Whether a learner waits before it connects again to a leader whose epoch it has refused.
     pub backs_off: bool,
     /// Whether the leader confirms its leadership with a quorum before answering a sync. Otherwise

@@ -28,7 +28,7 @@ use crate::zab::learner::Learner;
 
 /// Starting an election.
 impl Peer {
-    /// Starts an election, unless a reconfiguration has already designated the next leader.
+    /// Starts an election, unless this server must stop, or already knows its next leader.
     pub(super) fn start_election(&mut self, ctx: &mut Context) {
         ctx.check_invariant(!ctx.store.is_tree_released(), || {
             "an election would start before the tree has been reloaded".into()
@@ -37,6 +37,12 @@ impl Peer {
         // The vote covers the whole log, committed or not: this server cannot know which of its
         // last proposals the old leader committed.
         ctx.store.fast_forward();
+        if let Some(why) = ctx.handover.conflict.take() {
+            return self.halt(ctx, why);
+        }
+        if let Some((vote, role)) = ctx.handover.rejoin.take() {
+            return self.lead_or_follow(ctx, vote, role);
+        }
         if let Some(leader) = ctx.handover.appointed.take() {
             return self.take_designated_role(ctx, leader);
         }
@@ -262,7 +268,7 @@ impl Peer {
         self.end_read_only(ctx);
         ctx.milestone(Event::Elected { vote });
         self.round = vote.election_epoch;
-        if ctx.protects_standalone_data() && vote.zxid != ctx.store.last_zxid() {
+        if old_revisions::refuses_winner(ctx, &vote) {
             return self.keep_standalone_data(ctx, vote.leader);
         }
         self.lead_or_follow(ctx, vote, self.role_under(ctx, &vote));

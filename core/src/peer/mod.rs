@@ -13,6 +13,7 @@ mod bugs;
 mod clients;
 mod contact;
 mod disk_timeout;
+mod divergence;
 mod election;
 mod election_port;
 mod empty_voter;
@@ -21,7 +22,6 @@ mod old_revisions;
 mod pause;
 mod quorum_port;
 mod read_only;
-mod standalone_data;
 
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
@@ -109,6 +109,10 @@ impl Peer {
 
     /// Opens the ports, and starts an election or standalone mode.
     pub(crate) fn start(&mut self, ctx: &mut Context) {
+        if let Some(why) = ctx.handover.conflict.take() {
+            return self.halt(ctx, why);
+        }
+
         ctx.update_config_znode();
         let addr = ctx.members.membership().client_addr.clone();
         ctx.push(Effect::Listen { port: PortKind::Client, addr });
@@ -155,6 +159,8 @@ impl Peer {
             learner.record_unreached_leader(ctx, why);
             learner.back_off_if_refused(ctx, why);
         }
+
+        self.prepare_exit_from_doubt(ctx, why);
 
         let role_left = Event::RoleLeft { role: self.role(), why };
         let reason = self.blame_own_disk(ctx, why).unwrap_or(role_left);

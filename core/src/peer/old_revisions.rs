@@ -6,11 +6,13 @@
 
 mod dropped_votes;
 mod proposed_config;
+mod standalone_data;
 
 pub(super) use dropped_votes::DroppedVotes;
 pub(super) use proposed_config::{
     adopt_proposed_config, is_proposed_candidate, proposed_config_to_send,
 };
+pub(super) use standalone_data::{refuses_sync, refuses_winner};
 
 use super::{Peer, RoleState};
 use crate::election::PeerVote;

@@ -1,6 +1,6 @@
 //! Passes input from the connections between a leader and its learners to the current role.
 
-use super::{Peer, RoleState};
+use super::{Peer, RoleState, old_revisions};
 use crate::limits::QUORUM_PACKET_MAX;
 use crate::process::Effect;
 use crate::server::Context;
@@ -52,8 +52,7 @@ impl Peer {
         let outcome = if let RoleState::Leading(leader) = &mut self.role {
             leader.on_packet(ctx, conn, packet)
         } else if let Some(learner) = self.learner_for_connection(conn) {
-            let replaces_data = matches!(packet.kind, PacketKind::Trunc | PacketKind::Snap);
-            if replaces_data && ctx.protects_standalone_data() {
+            if old_revisions::refuses_sync(ctx, packet) {
                 let leader = learner.leader();
                 return self.keep_standalone_data(ctx, leader);
             }

@@ -70,6 +70,8 @@ impl Check {
             Write::SetAcceptedEpoch(epoch) => (3, epoch.0.into(), &[]),
             Write::SetCurrentEpoch(epoch) => (4, epoch.0.into(), &[]),
             Write::InstallSnapshot { state } => (5, state.last_zxid.0, &[]),
+            Write::SetCommitBound(bound) => (6, bound.zxid.0, &[]),
+            Write::SetDiverged(_) => (7, 0, &[]),
             // Servers that can be reconfigured do not record.
             Write::SetNextConfig(_) | Write::SetConfig(_) => return,
         };

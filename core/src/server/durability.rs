@@ -95,7 +95,10 @@ impl Durability {
             Write::InstallSnapshot { state } => Change::Log(state.last_zxid),
             Write::SetAcceptedEpoch(epoch) => Change::Accepted(*epoch),
             Write::SetCurrentEpoch(epoch) => Change::Current(*epoch),
-            Write::SetNextConfig(_) | Write::SetConfig(_) => Change::Barrier,
+            Write::SetNextConfig(_)
+            | Write::SetConfig(_)
+            | Write::SetCommitBound(_)
+            | Write::SetDiverged(_) => Change::Barrier,
         };
         let ticket = self.next_seq(change);
         out.push(Effect::Persist { ticket, write });

@@ -1,11 +1,15 @@
 //! State that is carried over from one role to the next.
 
+use super::Context;
 use super::backoff::Backoff;
 use super::leader_retries::LeaderRetries;
+use crate::config::PeerRole;
 use crate::departure::DepartureSet;
+use crate::reason::Diagnostic;
 use crate::sorted::SortedMap;
 use crate::tree::PageMap;
 use crate::types::{Epoch, MonoTime, ServerId, SessionId, Zxid};
+use crate::wire::election::Vote;
 
 /// Recently touched sessions, with their timeouts in ms.
 pub(crate) type TouchedSessions = PageMap<SessionId, i32>;
@@ -37,6 +41,16 @@ pub(crate) struct FailedSyncs {
     pub(crate) count: u32,
 }
 
+/// A reason to compare this server's tree with that of the leader of one epoch.
+#[derive(Clone, Copy, Debug, Hash)]
+pub(crate) struct Doubt {
+    pub(crate) epoch: Epoch,
+    /// Set if a digest did not match. The leader has claimed this server's history up to this zxid.
+    pub(crate) mismatch_after: Option<Zxid>,
+    /// Whether that was the leader's first digest, and no known fault of ZooKeeper can explain it.
+    pub(crate) is_unexplained: bool,
+}
+
 /// State that is carried over from one role to the next.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Handover {
@@ -51,6 +65,14 @@ pub struct Handover {
     pub(crate) backoff: Backoff,
     /// The recent failures to synchronize with a leader.
     pub(crate) failed_syncs: FailedSyncs,
+    /// Why this server needs its leader's tree.
+    pub(crate) doubt: Option<Doubt>,
+    /// The vote and the role with which this server returns to that leader, without an election.
+    pub(crate) rejoin: Option<(Vote, PeerRole)>,
+    /// The epoch whose leader has sent its tree after a digest did not match.
+    pub(crate) wrong_digests_in: Option<Epoch>,
+    /// Why this server stops instead of taking another role.
+    pub(crate) conflict: Option<Diagnostic>,
     /// The recent failures to reach a leader.
     pub(crate) leader_retries: LeaderRetries,
     /// Whether this server has received a vote with a nonzero epoch or zxid while it was empty.
@@ -63,4 +85,11 @@ pub struct Handover {
     pub first_counter: Option<u32>,
     /// Whether every snapshot counts as large, whatever the tree holds. Set only by simulations.
     pub(crate) has_large_snapshots: bool,
+}
+
+impl Context<'_> {
+    /// Returns the doubt about the leader of the accepted epoch.
+    pub(crate) fn current_doubt(&self) -> Option<Doubt> {
+        self.handover.doubt.filter(|doubt| doubt.epoch == self.store.epochs().accepted)
+    }
 }

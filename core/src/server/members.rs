@@ -225,6 +225,9 @@ impl Context<'_> {
             return;
         }
 
+        if self.store.commit_bound.is_some_and(|bound| bound.is_sole) {
+            self.set_commits_alone(false);
+        }
         self.persist(Write::SetNextConfig(next.clone()));
         self.members.membership.next = next;
         self.members.update_quorums();

@@ -7,6 +7,8 @@
 
 mod backoff;
 mod bugs;
+mod commit_bound;
+mod digests;
 pub mod durability;
 pub mod handover;
 pub mod history;
@@ -26,6 +28,7 @@ use crate::departure::Departure;
 use crate::injected_bugs::{Bug, Bugs, Safeguard};
 use crate::prng::Prng;
 use crate::process::{Effect, Output};
+use crate::reason::Reason;
 use crate::request::clients::{ClientContext, ClientRules, Clients};
 use crate::request::sessions::SessionTracker;
 use crate::request::syncs::PendingSyncs;
@@ -100,6 +103,7 @@ impl Server {
     ) -> Server {
         let mut prng = Prng::new(seed);
         let clients = Clients::new(&config, &membership);
+        let conflict = recovered.divergence.as_ref().map(|it| Reason::Diverged.message(&[it]));
         let store = Store::new(&config, bugs, recovered, &mut prng);
         let stats = Stats {
             proposal_size_last: -1,
@@ -113,7 +117,7 @@ impl Server {
             config,
             store,
             clients,
-            handover: Handover::default(),
+            handover: Handover { conflict, ..Handover::default() },
             vote: None,
             stats,
             prng,
@@ -220,6 +224,7 @@ impl Context<'_> {
             // (ZOOKEEPER-1732).
             vote.peer_epoch = epoch;
         }
+        self.commit_initial_history();
         self.clients.start_serving();
     }
 
@@ -263,6 +268,7 @@ impl Context<'_> {
             let Some(txn) = self.apply_next(limit) else { break };
 
             let AppliedTxn { header, op, ends_session, applied } = &txn;
+            self.store.advance_commit_bound(header.zxid);
             if *ends_session && let Some(tracker) = &mut tracker {
                 tracker.remove(header.session);
             }

@@ -12,6 +12,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use super::digests::DigestMismatches;
 use super::durability::Durability;
 use super::history::History;
 use super::old_revisions;
@@ -20,6 +21,7 @@ use crate::config::{Config, Revision};
 use crate::injected_bugs::{Bug, Bugs, Safeguard};
 use crate::prng::Prng;
 use crate::process::{Effect, Output};
+use crate::storage::mark::CommitBound;
 use crate::storage::{Recovered, Write};
 use crate::trace::Event;
 use crate::tree::{Applied, Database};
@@ -39,6 +41,9 @@ pub struct Store {
     oldest_snapshot: Zxid,
     /// The zxid `(e,0)` that the tree is known to have reached, although no transaction has it.
     epoch_start: Zxid,
+    /// What is known to be committed, if this server keeps track of that.
+    pub(crate) commit_bound: Option<CommitBound>,
+    pub(crate) digests: DigestMismatches,
     revision: Revision,
     snapshots: SnapshotSchedule,
     pub(crate) bugs: Bugs,
@@ -76,7 +81,8 @@ pub struct AppliedTxn {
 impl Store {
     /// Creates the store from the recovered state.
     pub(crate) fn new(config: &Config, bugs: Bugs, recovered: Recovered, prng: &mut Prng) -> Store {
-        let Recovered { database, epochs, recent, oldest: oldest_snapshot, .. } = recovered;
+        let Recovered { database, epochs, recent, oldest: oldest_snapshot, commit_bound, .. } =
+            recovered;
         let snapshots = SnapshotSchedule::new(config, prng, snapshot_zxid(&database, &recent));
         let disabled_safeguards = bugs.iter().flat_map(Bug::disabled_safeguards).copied().collect();
 
@@ -87,6 +93,8 @@ impl Store {
             tree_state: TreeState::Loaded,
             oldest_snapshot,
             epoch_start: Zxid::ZERO,
+            commit_bound,
+            digests: DigestMismatches::default(),
             revision: config.revision,
             snapshots,
             bugs,
@@ -169,6 +177,13 @@ impl Store {
     /// Records that the tree is the initial history of an epoch, whose first zxid is `epoch_start`.
     pub(crate) fn advance_last_processed(&mut self, epoch_start: Zxid) {
         self.epoch_start = epoch_start;
+    }
+
+    /// Records that the transaction `zxid` is committed, and on this server's disk.
+    pub(super) fn advance_commit_bound(&mut self, zxid: Zxid) {
+        if let Some(bound) = &mut self.commit_bound {
+            bound.zxid = bound.zxid.max(zxid);
+        }
     }
 
     /// Writes the active configuration to `/zookeeper/config`.
@@ -309,6 +324,7 @@ impl Store {
         let op = record.txn.op().to_wire();
         let ends_session = matches!(record.txn, Txn::CloseSession { .. });
         let applied = self.database.apply_with(&header, &record.txn, lists_changes);
+        self.digests.compare(record, &self.database.tree);
 
         let durable = self.last_durable();
         self.check_invariant(header.zxid <= durable, || {
@@ -331,6 +347,7 @@ impl Store {
         while let Some(record) = self.history.pop_pending(Zxid(u64::MAX), true) {
             self.snapshots.on_fast_forwarded(record);
             self.database.apply(&record.header, &record.txn);
+            self.digests.compare(record, &self.database.tree);
         }
     }
 
@@ -340,6 +357,7 @@ impl Store {
         while let Some(record) = self.history.pop_pending(self.disk.last_durable(), true) {
             self.snapshots.on_applied(record);
             self.database.apply(&record.header, &record.txn);
+            self.digests.compare(record, &self.database.tree);
         }
     }
 

@@ -4,8 +4,8 @@
 //! the next transaction's digest reveals it. Source: ZooKeeper's `DataTree.compareDigest` and
 //! `compareSnapshotDigests`.
 
-use crate::tree::{Database, Znode};
-use crate::txn::LogRecord;
+use crate::tree::{Database, Znode, path};
+use crate::txn::{LogRecord, Txn};
 use crate::types::Zxid;
 
 /// Verifies tree digests during log replay.
@@ -57,6 +57,7 @@ impl DigestCheck {
             && agreed
             && self.first_mismatch.is_some()
             && !database.tree.entries().any(|(_, znode)| is_later(znode))
+            && !may_have_wrong_digest(database, record)
     }
 
     /// Returns the first transaction of the current run of digest mismatches, if any.
@@ -82,4 +83,13 @@ impl DigestCheck {
             self.first_mismatch.get_or_insert(database.last_zxid);
         }
     }
+}
+
+/// Returns whether a ZooKeeper leader can have given the first transaction of its epoch a wrong
+/// digest. It hashes paths in the JVM's default charset, and tracks a change of the root's data
+/// apart from one of its children.
+fn may_have_wrong_digest(database: &Database, record: &LogRecord) -> bool {
+    let sets_root = |part: &Txn| matches!(part, Txn::SetData { path, .. } if **path == *path::ROOT);
+    matches!(&record.txn, Txn::Multi(parts) if parts.iter().any(sets_root))
+        || !database.tree.has_ascii_paths()
 }

@@ -16,12 +16,12 @@ use bytes::Bytes;
 use super::epoch::{ACCEPTED_EPOCH, CURRENT_EPOCH};
 use super::error::RecoverError;
 use super::listing::Listing;
-use super::mark::HistoryMark;
+use super::mark::{HistoryMark, MarkFile};
 use super::names::{FileId, StorageDir};
 use super::ops::{FileOp, epoch_ops, rename_tmp};
 use super::read::ReadFile;
 use super::replay::{DamagePolicy, ReplayLimit, load};
-use super::{Write, config, txnlog};
+use super::{Write, config, divergence, txnlog};
 use crate::config::FilesConfig;
 use crate::reason::Reason;
 use crate::tree::Database;
@@ -88,7 +88,9 @@ pub struct StorageWriter {
     unsynced: Option<FileId>,
     /// The content of `durableZxid`. `None` in simulations of a revision that has no such file and
     /// keeps no copy of truncated records.
-    mark: Option<HistoryMark>,
+    mark: Option<MarkFile>,
+    /// A committed transaction that the next update of the mark will record.
+    committed: Zxid,
     /// Set in simulations of revisions 1 to 3.
     pub(super) rolls_after_every_snapshot: bool,
 }
@@ -108,7 +110,7 @@ impl StorageWriter {
         listing: Listing,
         epochs: Epochs,
         last_zxid: Zxid,
-        mark: Option<HistoryMark>,
+        mark: Option<MarkFile>,
     ) -> StorageWriter {
         StorageWriter {
             config,
@@ -118,6 +120,7 @@ impl StorageWriter {
             writer: None,
             unsynced: None,
             mark,
+            committed: Zxid::ZERO,
             rolls_after_every_snapshot: false,
         }
     }
@@ -158,6 +161,19 @@ impl StorageWriter {
             }
             Write::SetConfig(config) => config::activate_config_ops(config, read, ops)
                 .map_err(|why| WriteError::Config { why }),
+            Write::SetCommitBound(bound) => {
+                self.sync(ops);
+                self.committed = bound.zxid;
+                if let Some(mark) = &mut self.mark {
+                    mark.commit_bound = Some(*bound);
+                }
+                self.set_durable_mark(self.epochs.current, self.last_zxid, ops);
+                Ok(())
+            }
+            Write::SetDiverged(cause) => {
+                divergence::write_ops(cause, ops);
+                Ok(())
+            }
         }
     }
 
@@ -168,9 +184,21 @@ impl StorageWriter {
         }
     }
 
-    /// Returns whether transactions were written since `durableZxid` was last updated.
+    /// Notes the server's [`commit_bound`](crate::endpoint::Endpoint::commit_bound) for the next
+    /// update of `durableZxid`.
+    pub fn set_committed(&mut self, zxid: Zxid) {
+        self.committed = zxid;
+    }
+
+    /// Returns whether transactions were written or committed since `durableZxid` was last updated.
     pub fn is_durable_mark_behind(&self) -> bool {
-        self.mark.is_some_and(|mark| mark.zxid != self.last_zxid)
+        self.mark.is_some_and(|mark| mark.end.zxid != self.last_zxid) || self.is_commit_unrecorded()
+    }
+
+    /// Returns whether transactions were committed since `durableZxid` was last updated.
+    pub fn is_commit_unrecorded(&self) -> bool {
+        let recorded = self.mark.and_then(|mark| mark.commit_bound);
+        recorded.is_some_and(|bound| bound.zxid < self.committed.min(self.last_zxid))
     }
 
     /// Ends a batch like [`StorageWriter::sync`], and then records its end in `durableZxid`.
@@ -182,18 +210,27 @@ impl StorageWriter {
     /// such as the file's inode number.
     pub fn record_durable_mark(&mut self, origin: Option<u64>, ops: &mut Vec<FileOp>) {
         self.sync(ops);
-        if let Some(mark) = &mut self.mark {
-            *mark = HistoryMark::new(mark.epoch, self.last_zxid);
+        let Some(MarkFile { end, .. }) = self.mark else { return };
+        if let Some(mark) = self.move_mark(HistoryMark::new(end.epoch, self.last_zxid)) {
             ops.push(FileOp::WriteAt(FileId::durable_mark(), 0, mark.encode(origin)));
         }
     }
 
     /// Durably replaces the mark. The log must have been synced up to `zxid`.
     fn set_durable_mark(&mut self, epoch: Epoch, zxid: Zxid, ops: &mut Vec<FileOp>) {
-        if let Some(mark) = &mut self.mark {
-            *mark = HistoryMark::new(epoch, zxid);
+        if let Some(mark) = self.move_mark(HistoryMark::new(epoch, zxid)) {
             mark.overwrite_durably(ops);
         }
+    }
+
+    /// Returns the new content of `durableZxid`, for a history that ends at `end`.
+    fn move_mark(&mut self, end: HistoryMark) -> Option<MarkFile> {
+        let mark = self.mark.as_mut()?;
+        if let Some(bound) = &mut mark.commit_bound {
+            bound.zxid = bound.zxid.max(self.committed);
+        }
+        mark.move_to(end);
+        Some(*mark)
     }
 
     /// Records that the operations from [`super::snapshot_ops`] have run. The next record starts a

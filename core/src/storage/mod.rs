@@ -10,6 +10,7 @@
 pub(crate) mod config;
 mod digests;
 mod discarded;
+pub mod divergence;
 pub mod epoch;
 mod error;
 pub mod files;
@@ -33,6 +34,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use bytes::Bytes;
 
+use self::mark::CommitBound;
 use crate::config::Ensemble;
 use crate::reason::Diagnostic;
 use crate::tree::Database;
@@ -83,6 +85,10 @@ pub enum Write {
     SetNextConfig(Option<Ensemble>),
     /// Writes the active configuration to `zoo.cfg.dynamic.<version>` and points `zoo.cfg` to it.
     SetConfig(Box<ActiveConfig>),
+    /// Writes what is known to be committed to `durableZxid`.
+    SetCommitBound(CommitBound),
+    /// Writes the file `diverged`, with the reason why this server must not start again.
+    SetDiverged(String),
 }
 
 /// The data needed to persist a newly activated configuration.
@@ -109,6 +115,10 @@ pub struct Recovered {
     /// The zxid of the oldest snapshot, which is the earliest point that the log can be truncated
     /// to.
     pub oldest: Zxid,
+    /// What is known to be committed, if `durableZxid` records that.
+    pub commit_bound: Option<CommitBound>,
+    /// The text of the file `diverged`, if it exists.
+    pub divergence: Option<String>,
     /// Log messages about recovery actions, such as truncating a torn tail or skipping a bad
     /// snapshot.
     pub notes: Vec<Diagnostic>,
@@ -120,6 +130,14 @@ impl Recovered {
     pub fn from_snapshot(database: Database) -> Recovered {
         let oldest = database.last_zxid;
         let epochs = Epochs { accepted: oldest.epoch(), current: oldest.epoch() };
-        Recovered { database, epochs, recent: Vec::new(), oldest, notes: Vec::new() }
+        Recovered {
+            database,
+            epochs,
+            recent: Vec::new(),
+            oldest,
+            commit_bound: None,
+            divergence: None,
+            notes: Vec::new(),
+        }
     }
 }

@@ -12,6 +12,8 @@ use crate::types::Zxid;
 
 /// The name of the file in the log directory that records a synced transaction.
 pub const DURABLE_ZXID: &str = "durableZxid";
+/// The name of the file in the data directory that keeps a server from starting.
+const DIVERGED: &str = "diverged";
 /// The name prefix of the marker file for a snapshot installation in progress.
 const SYNCING_PREFIX: &str = "syncing.";
 /// The name prefix of the marker file for a truncation in progress.
@@ -99,6 +101,11 @@ impl FileId {
         FileId { folder: StorageDir::Log, name: DURABLE_ZXID.into() }
     }
 
+    /// Returns the id of the file of [`super::divergence`].
+    pub fn diverged() -> FileId {
+        FileId::data(DIVERGED)
+    }
+
     /// Returns how ZooKeeper would classify a file with an unknown suffix, such as `log.5.bak`.
     pub(super) fn without_suffix(&self) -> Option<FileKind> {
         if self.is_data_file() {
@@ -178,7 +185,7 @@ pub(super) enum FileKind {
     Log(Zxid),
     AcceptedEpoch,
     CurrentEpoch,
-    /// `durableZxid`.
+    /// `durableZxid` or `diverged`.
     Mark,
     Syncing(Zxid),
     Truncating(Zxid),
@@ -193,7 +200,7 @@ impl FileKind {
         match name {
             ACCEPTED_EPOCH => return FileKind::AcceptedEpoch,
             CURRENT_EPOCH => return FileKind::CurrentEpoch,
-            DURABLE_ZXID => return FileKind::Mark,
+            DURABLE_ZXID | DIVERGED => return FileKind::Mark,
             _ => {}
         }
 

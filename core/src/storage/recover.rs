@@ -14,13 +14,13 @@ use super::error::RecoverError;
 use super::files::StorageWriter;
 use super::last_batch::LastBatch;
 use super::listing::Listing;
-use super::mark::{HistoryMark, StoredMark};
+use super::mark::{HistoryMark, MarkFile, StoredMark};
 use super::names::{DURABLE_ZXID, FileId, FileKind, StorageDir};
 use super::ops::{FileOp, epoch_ops, snapshot_ops};
 use super::read::{ReadFile, read_to_end};
 use super::replay::{DamagePolicy, Replay, ReplayLimit, ReplayResult, load};
 use super::txnlog::{BATCH_MAX, LogScanner, ScanError, ScanResult};
-use super::{Recovered, discarded, old_revisions, snapshot};
+use super::{Recovered, discarded, divergence, old_revisions, snapshot};
 use crate::config::{Compression, FilesConfig, Revision};
 use crate::reason::Reason;
 use crate::sorted::SortedSet;
@@ -171,12 +171,13 @@ fn recover_with(
     let mut repairs = Vec::new();
     set_aside_snapshots(abandoned, &mut loaded, &mut repairs);
     let end = HistoryMark::new(epochs.current, last);
-    found.plan_repairs(&mut loaded, stored_mark, end, config, read, &mut repairs)?;
+    let mark = stored_mark.map(|stored| stored.moved_to(end, current));
+    found.plan_repairs(&mut loaded, stored_mark.zip(mark), config, read, &mut repairs)?;
     stored_accepted.repair(ACCEPTED_EPOCH, epochs.accepted, &mut loaded, &mut repairs);
     stored_current.repair(CURRENT_EPOCH, epochs.current, &mut loaded, &mut repairs);
 
     let oldest = found.listing.snapshots.first().map_or(Zxid::ZERO, |(zxid, _)| *zxid);
-    let mark = if stored_mark.is_some() { Some(end) } else { None };
+    let divergence = divergence::read(files, read)?;
     let mut files = StorageWriter::new(config, found.listing, epochs, last, mark);
     files.rolls_after_every_snapshot = old_revisions::rolls_after_every_snapshot(revision);
 
@@ -184,6 +185,8 @@ fn recover_with(
         epochs,
         recent: loaded.recent.records().iter().cloned().collect(),
         oldest,
+        commit_bound: mark.and_then(|mark| mark.commit_bound),
+        divergence,
         notes: loaded.notes,
         ..Recovered::from_snapshot(loaded.database)
     };
@@ -441,13 +444,12 @@ impl DataFiles {
         replay.end()
     }
 
-    /// Appends the operations that make the files agree with the loaded history, and that move
-    /// `stored_mark` to `end`, the end of that history.
+    /// Appends the operations that make the files agree with the loaded history, and that replace
+    /// the stored mark with the one for that history.
     fn plan_repairs(
         &mut self,
         loaded: &mut ReplayResult,
-        stored_mark: Option<StoredMark>,
-        end: HistoryMark,
+        marks: Option<(StoredMark, MarkFile)>,
         config: FilesConfig,
         read: &mut ReadFile<'_>,
         ops: &mut Vec<FileOp>,
@@ -459,9 +461,9 @@ impl DataFiles {
         let is_older_log_torn = self.marker.is_none()
             && loaded.truncations.iter().any(|(file, _)| Some(file) != newest);
         let mut after_truncation = Vec::new();
-        if let Some(stored_mark) = stored_mark {
+        if let Some((stored_mark, mark)) = marks {
             self.keep_discarded_data(loaded, read, ops)?;
-            stored_mark.replace(end, if is_older_log_torn { &mut after_truncation } else { ops });
+            stored_mark.replace(mark, if is_older_log_torn { &mut after_truncation } else { ops });
         }
 
         self.repair(loaded, config.packing, ops);

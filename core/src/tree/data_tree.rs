@@ -177,6 +177,11 @@ impl DataTree {
         self.digest
     }
 
+    /// Returns whether all paths are ASCII, so that their digests are equal in any charset.
+    pub(crate) fn has_ascii_paths(&self) -> bool {
+        self.entries().all(|(key, _)| key.name.is_ascii())
+    }
+
     /// Returns the ACL cache.
     pub fn acls(&self) -> &AclCache {
         &self.acls

@@ -5,6 +5,7 @@
 
 pub mod acl_cache;
 pub mod apply;
+pub(crate) mod committed;
 pub mod data_tree;
 mod load;
 mod name;

@@ -35,6 +35,7 @@ use tracing::{Level, warn};
 use zablab_core::config::{HostPort, ServerConfig};
 use zablab_core::endpoint::Endpoint;
 use zablab_core::process::{Effect, Input, Output, PortKind, Process};
+use zablab_core::reason::Reason;
 use zablab_core::storage::{FileId, LogRequest, read_log_for_diff};
 use zablab_core::types::{ConnId, Now};
 
@@ -122,6 +123,8 @@ pub enum ExitReason {
     Stopped,
     /// A fatal error occurred.
     Failed(String),
+    /// The server must not run on its data until the operator has chosen a history.
+    Diverged(String),
 }
 
 /// An entry in the driver's connection table. Inputs from connections that are no longer in the
@@ -431,6 +434,9 @@ impl Driver {
             Effect::Unlisten { port } => drop(self.listeners.remove(&port)),
             Effect::Command { conn, word, argument } => {
                 self.handle_four_letter_command(conn, word, argument)
+            }
+            Effect::Halt { why } if why.reason == Some(Reason::Diverged) => {
+                self.request_exit(ExitReason::Diverged(why.text))
             }
             Effect::Halt { why } => self.request_exit(ExitReason::Failed(why.text)),
         }

@@ -148,7 +148,7 @@ fn voters(endpoint: &Endpoint) -> Vec<ServerId> {
 
 fn log_role_exit(role: Role, why: RoleExitReason, reason: String) {
     match why {
-        RoleExitReason::Synced | RoleExitReason::Reconfigured => {
+        RoleExitReason::Synced | RoleExitReason::Reconfigured | RoleExitReason::TreeInDoubt => {
             info!("no longer {role:?}: {reason}");
         }
         _ => warn!("no longer {role:?}: {reason}"),
@@ -225,6 +225,10 @@ fn log_event(event: &Event) {
             info!("synchronized with the leader of epoch {epoch}, last zxid {last}");
         }
         Event::Truncated { after } => warn!("truncated the transaction log to {after}"),
+        Event::DigestMismatch { zxid, expected, actual } => error!(
+            "digest mismatch at transaction {zxid}: its leader computed {expected}, but this \
+             server's tree has {actual}"
+        ),
         Event::SnapshotInstalled { zxid } => info!("installed the leader's snapshot at {zxid}"),
         Event::ConfigSeen { version } => info!("configuration {version} was proposed"),
         Event::ConfigActivated { version } => info!("configuration {version} is now active"),

@@ -99,6 +99,7 @@ fn run(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     let disk = disk.with_max_batch_size(limits.max_batch_size());
     let mut disk = disk.with_config(PathBuf::from(&config.membership.file));
     let _locks = lock_data_dirs(data_dir, log_dir, &config.membership.client_addr)?;
+    storage::require_no_divergence(&disk).map_err(Failure::data)?;
     let handshake = connection::connect(data_dir);
 
     let initialize = [data_dir, log_dir].map(|dir| dir.join(INITIALIZE));
@@ -175,6 +176,7 @@ fn run_core_thread(driver: Driver, runtime: Runtime) -> Result<(), Failure> {
             Ok(())
         }
         Ok(ExitReason::Failed(why)) => Err(Failure::general(why)),
+        Ok(ExitReason::Diverged(why)) => Err(Failure::data(why)),
         Err(_) => unreachable!("panics abort the process"),
     }
 }

@@ -192,6 +192,7 @@ fn status_by_port(config_path: &Path, dir: &DataDir, runtime: &Runtime) -> Resul
         ));
     }
     if holder.is_none() {
+        notes.extend(storage::require_no_divergence(&dir.disk()).err());
         let ports = Port::all(&config);
         let check_ports = |()| ports.iter().filter(|it| !it.is_bound()).try_for_each(Port::check);
         notes.extend(

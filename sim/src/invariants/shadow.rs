@@ -521,7 +521,10 @@ impl ShadowState {
             Write::InstallSnapshot { state } => {
                 disk.history = self.histories.for_snapshot(state.last_zxid);
             }
-            Write::SetNextConfig(_) | Write::SetConfig(_) => {}
+            Write::SetNextConfig(_)
+            | Write::SetConfig(_)
+            | Write::SetCommitBound(_)
+            | Write::SetDiverged(_) => {}
         }
 
         server.pending.push_back((ticket, disk));

@@ -5,6 +5,7 @@ pub(crate) mod runner;
 pub(crate) mod saved_run;
 
 pub use runner::{
-    CompletedRun, RunError, play, play_with_fingerprints, play_with_warnings, rewrite, trace_hash,
+    CompletedRun, LenientRun, RunError, play, play_leniently, play_with_fingerprints,
+    play_with_warnings, rewrite, trace_hash,
 };
 pub use saved_run::{Replay, open, record};

@@ -38,6 +38,8 @@ const CONFIG: FilesConfig = FilesConfig { preallocate: 0, packing: None, trusts_
 
 /// The number of batches after which `durableZxid` is updated. The real server uses a timer.
 const BATCHES_PER_MARK: u32 = 16;
+/// How long a commit stays unrecorded in `durableZxid` while the disk is idle, as on a real server.
+const COMMIT_MARK_DELAY_US: u64 = 500_000;
 /// A disk with slower syncs takes at most [`BATCH_MAX`] writes in each, as on a real server, and so
 /// can fall ever further behind. A faster disk takes all, which saves steps that show nothing.
 pub(crate) const SLOW_SYNC_US: u64 = 100_000;
@@ -61,6 +63,8 @@ pub(crate) struct IoQueue {
     pub(crate) max_batch_size: Option<u32>,
     /// The number of completed batches that `durableZxid` does not cover.
     unmarked_batches: u32,
+    /// The time of the first commit that `durableZxid` does not cover, in µs.
+    unmarked_commit_at: Option<u64>,
     /// The findings of the recovery at startup.
     pub(crate) summary: RecoverySummary,
 }
@@ -105,7 +109,7 @@ pub(crate) enum ActiveIo {
 /// declared last takes precedence.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub(crate) enum BatchKind {
-    /// Writes only epoch files.
+    /// Writes only epoch files and marks.
     Epochs,
     /// Appends to the log.
     Records,
@@ -120,7 +124,10 @@ pub(crate) enum BatchKind {
 impl BatchKind {
     fn from_write(write: &Write) -> BatchKind {
         match write {
-            Write::SetAcceptedEpoch(_) | Write::SetCurrentEpoch(..) => BatchKind::Epochs,
+            Write::SetAcceptedEpoch(_)
+            | Write::SetCurrentEpoch(..)
+            | Write::SetCommitBound(_)
+            | Write::SetDiverged(_) => BatchKind::Epochs,
             Write::Append { .. } => BatchKind::Records,
             Write::SetNextConfig(_) | Write::SetConfig(_) => BatchKind::Config,
             Write::Truncate { .. } => BatchKind::Truncate,
@@ -185,6 +192,7 @@ impl IoQueue {
             revision,
             max_batch_size: None,
             unmarked_batches: 0,
+            unmarked_commit_at: None,
             summary,
         };
         Ok((io, recovered))
@@ -299,7 +307,24 @@ impl IoQueue {
         if self.unmarked_batches < BATCHES_PER_MARK {
             return Ok(());
         }
+        self.write_mark(disk)
+    }
 
+    /// Notes the server's last commit, and records an overdue one if the disk is idle.
+    pub(crate) fn note_commit(&mut self, disk: &mut Disk, zxid: Zxid, now_us: u64) {
+        self.files.set_committed(zxid);
+        if !self.files.is_commit_unrecorded() {
+            self.unmarked_commit_at = None;
+            return;
+        }
+
+        let due_at = *self.unmarked_commit_at.get_or_insert(now_us) + COMMIT_MARK_DELAY_US;
+        if now_us >= due_at && self.busy.is_none() && !disk.is_limited() {
+            self.write_mark(disk).expect("the disk has no limit");
+        }
+    }
+
+    fn write_mark(&mut self, disk: &mut Disk) -> Result<(), DiskFull> {
         self.unmarked_batches = 0;
         let mut ops = Vec::new();
         self.files.record_durable_mark(None, &mut ops);

@@ -366,6 +366,9 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::LeftProtocolError | S::LeftCannotTruncate | S::LeftAfterPause | S::LeftToVote => {
             has_left
         }
+        S::LeftToCompare => !now?.serving,
+        S::LeftDiverged => has_left,
+        S::HaltedDiverged => after.node(sid)?.disk().files().any(|file| file.name == "diverged"),
         S::LeftReconfigured => after.config().timing.reconfig && !now?.serving,
         S::DiskTimeoutJoining | S::DiskTimeoutServing | S::DiskFellBehind => {
             has_left && before.node(sid)?.disk_activity() != DiskActivity::Nothing

@@ -15,6 +15,7 @@ mod everyday;
 mod examples;
 mod failover;
 mod membership;
+mod misleading_leader;
 mod mixed_ensemble;
 mod netty;
 mod packet_counters;

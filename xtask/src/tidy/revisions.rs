@@ -18,8 +18,12 @@ const EXEMPT: [&str; 7] = [
     "sim/src/trace_json",
 ];
 /// The calls that reveal which revision is running without naming a behavior.
-const QUERIES: [&str; 4] =
-    ["matches_zookeeper", "has_first_defaults_revision", "revision.number()", "revision().number()"];
+const QUERIES: [&str; 4] = [
+    "matches_zookeeper",
+    "has_first_defaults_revision",
+    "revision.number()",
+    "revision().number()",
+];
 const OPERATORS: [&str; 6] = ["==", "!=", "<", "<=", ">", ">="];
 
 /// Reports each line of a Rust file that compares revisions outside an `old_revisions` module.

@@ -108,8 +108,13 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "Once an empty voter has seen a vote with data, it helps to elect a leader only while \
             all other voters take part. Otherwise it joins an established leader.";
         File Word "sync.keep_standalone_data" Served("`on`")
-            "A server that has only run standalone stops instead of following a leader that may \
-            lack its data.";
+            "A former standalone server or sole voter stops instead of following a leader that \
+            may lack its znodes.";
+        File Word "sync.keep_committed" Served("`on`")
+            "A learner stops instead of discarding a change that it knows to be committed.";
+        File Word "sync.check_digests" Served("`on`")
+            "If a learner's digest differs from its leader's, it fetches the leader's tree, and \
+            stops if that lacks its data.";
         File Word "sync.back_off" Served("`on`")
             "A learner that must refuse its leader's epoch waits before it tries again.";
         File Word "sync.quorum" Served("`on`")

@@ -1,31 +1,38 @@
-//! Keeps a leader from replacing the data of a server that has only run standalone.
+//! How 0.7.0 protected a server that had only run standalone.
 //!
-//! Such a server has transactions of epoch 0, which no other server has unless the operator has
-//! copied them. It therefore follows only a leader that was elected with exactly its last zxid, and
-//! that then sends a DIFF. In any other case it stops.
+//! It followed only a leader that was elected with exactly its last zxid, and that then sent a
+//! DIFF. In any other case it stopped, whatever its tree held.
 
 use alloc::format;
 
-use super::Peer;
+use crate::peer::Peer;
 use crate::server::Context;
 use crate::types::ServerId;
+use crate::wire::election::Vote;
+use crate::wire::quorum::{PacketKind, QuorumPacket};
 
-impl Context<'_> {
-    /// Returns whether this server has data that it must not give up for a leader's.
-    pub(super) fn protects_standalone_data(&self) -> bool {
-        self.config.precautions.keeps_standalone_data && self.store.has_only_run_standalone()
-    }
+/// Returns whether this server stops instead of following the winner of an election.
+pub(in crate::peer) fn refuses_winner(ctx: &Context, vote: &Vote) -> bool {
+    protects_standalone_data(ctx) && vote.zxid != ctx.store.last_zxid()
+}
+
+/// Returns whether this server stops at a packet from its leader.
+pub(in crate::peer) fn refuses_sync(ctx: &Context, packet: &QuorumPacket) -> bool {
+    matches!(packet.kind, PacketKind::Trunc | PacketKind::Snap) && protects_standalone_data(ctx)
+}
+
+fn protects_standalone_data(ctx: &Context) -> bool {
+    ctx.config.has_first_defaults_revision()
+        && ctx.config.precautions.keeps_standalone_data
+        && ctx.store.has_only_run_standalone()
 }
 
 impl Peer {
     /// Stops this server instead of synchronizing it with `leader`.
-    pub(super) fn keep_standalone_data(&mut self, ctx: &mut Context, leader: ServerId) {
+    pub(in crate::peer) fn keep_standalone_data(&mut self, ctx: &mut Context, leader: ServerId) {
         let why = format!(
             "this server has only run standalone, up to zxid {}, and its leader, server {leader}, \
-             may lack that data, so this server keeps it and does not join. If the ensemble must \
-             have this data: stop the other servers, move their version-2 directories away, start \
-             this server first, and then the others. If the ensemble already has the right data: \
-             move this server's version-2 directories away, and start it again",
+             may lack that data, so this server keeps it and does not join",
             ctx.store.last_logged()
         );
         self.halt(ctx, why.into());

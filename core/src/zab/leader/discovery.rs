@@ -222,6 +222,7 @@ fn reject_newer_history(ctx: &Context, promise: &EpochAck) -> Result<(), Learner
 /// history of the epoch.
 fn persist_current_epoch(ctx: &mut Context, epoch: Epoch) -> Discovery {
     version_initial_config(ctx, epoch);
+    ctx.set_commits_alone(ctx.members.is_quorum([ctx.members.me()].into_iter()));
     let ticket = ctx.set_current_epoch(epoch);
     Discovery::PersistingCurrentEpoch { epoch, ticket }
 }

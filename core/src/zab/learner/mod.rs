@@ -9,6 +9,7 @@ mod broadcast;
 mod bugs;
 mod discovery;
 mod duplicates;
+mod history_check;
 mod old_revisions;
 mod synchronization;
 mod touches;
@@ -33,6 +34,7 @@ use awaiting_up_to_date::AwaitingUpToDate;
 use broadcast::Broadcast;
 use discovery::Discovery;
 use duplicates::DuplicateFilter;
+use history_check::{HistoryCheck, Verdict};
 use synchronization::Synchronization;
 use touches::SessionTouches;
 use txn_update::{AckQueue, Commit, TxnUpdate, decode_record};
@@ -49,6 +51,7 @@ pub struct Learner {
     acks: AckQueue,
     touches: SessionTouches,
     duplicates: DuplicateFilter,
+    history_check: HistoryCheck,
 }
 
 /// The learner's current Zab phase.
@@ -94,6 +97,7 @@ impl Learner {
             acks: AckQueue::default(),
             touches,
             duplicates: DuplicateFilter::default(),
+            history_check: HistoryCheck::default(),
         }
     }
 
@@ -283,7 +287,12 @@ impl Learner {
             return Ok(());
         }
 
-        match self.dispatch(ctx, packet) {
+        let outcome = self.check_history(ctx, packet).and_then(|verdict| match verdict {
+            Verdict::Pass => self.dispatch(ctx, packet),
+            Verdict::Skip => Ok(()),
+            Verdict::Replace(other) => self.dispatch(ctx, &other),
+        });
+        match outcome {
             Err(RoleExitReason::ProtocolError) => {
                 let mut what = packet::describe(packet);
                 if packet.kind == PacketKind::NewLeader

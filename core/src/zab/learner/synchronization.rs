@@ -64,8 +64,8 @@ impl Synchronization {
     /// if it had already accepted the epoch, so that the leader must not count it.
     ///
     /// A ZooKeeper leader repeats a DIFF or TRUNC that this server cannot apply. After several
-    /// failures the learner reports the zxid -1 to force a snapshot; such an ACKEPOCH does not
-    /// count toward a quorum.
+    /// failures, or to compare trees, the learner reports the zxid -1 to force a snapshot; such an
+    /// ACKEPOCH does not count toward a quorum.
     pub(super) fn begin(
         ctx: &mut Context,
         leader: LeaderConnection,
@@ -73,8 +73,8 @@ impl Synchronization {
         current: Option<Epoch>,
     ) -> Synchronization {
         let failed = ctx.handover.failed_syncs;
-        let wants_snapshot =
-            current.is_none() && failed.epoch == epoch && failed.count >= FAILED_SYNCS_MAX;
+        let has_failed = failed.epoch == epoch && failed.count >= FAILED_SYNCS_MAX;
+        let wants_snapshot = current.is_none() && (has_failed || ctx.current_doubt().is_some());
         let reported = if wants_snapshot { QuorumPacket::NO_ZXID } else { ctx.store.last_zxid() };
         leader.send(ctx, &packet::ack_epoch(current, reported));
         ctx.milestone(Event::PhaseEntered { phase: Phase::Synchronization });
@@ -107,20 +107,15 @@ impl Synchronization {
         true
     }
 
-    /// Handles DIFF, TRUNC or SNAP, which selects the synchronization mode. The caller passes no
-    /// other kind of packet.
+    /// Handles DIFF, TRUNC or SNAP, which selects the synchronization mode.
     pub(super) fn on_header(
         &mut self,
         ctx: &mut Context,
         packet: &QuorumPacket,
     ) -> Result<(), RoleExitReason> {
-        let mode = match packet.kind {
-            PacketKind::Diff => SyncMode::Diff,
-            PacketKind::Trunc => SyncMode::Trunc,
-            _ => SyncMode::Snap,
-        };
+        let mode = sync_mode(packet).ok_or(RoleExitReason::ProtocolError)?;
         ctx.inject_early_diff_zxid(mode, packet.zxid);
-        if self.mode.is_some() || !self.is_valid_header(ctx, mode, packet.zxid) {
+        if !self.is_valid_header(ctx, mode, packet.zxid) {
             return Err(RoleExitReason::ProtocolError);
         }
 
@@ -136,9 +131,19 @@ impl Synchronization {
         Ok(())
     }
 
+    /// Returns the mode that `packet` selects, if it is a valid DIFF, TRUNC or SNAP.
+    pub(super) fn mode_selected_by(
+        &self,
+        ctx: &Context,
+        packet: &QuorumPacket,
+    ) -> Option<SyncMode> {
+        sync_mode(packet).filter(|mode| self.is_valid_header(ctx, *mode, packet.zxid))
+    }
+
     /// Returns whether a correct leader could have answered this server's ACKEPOCH in this way.
     fn is_valid_header(&self, ctx: &Context, mode: SyncMode, zxid: Zxid) -> bool {
         match mode {
+            _ if self.mode.is_some() => false,
             SyncMode::Snap => zxid.epoch() <= self.epoch,
             SyncMode::Diff | SyncMode::Trunc if self.wants_snapshot => false,
             SyncMode::Trunc if ctx.uses(Safeguard::TruncCheck) => zxid <= self.last,
@@ -274,7 +279,7 @@ impl Synchronization {
     }
 
     /// Checks that NEWLEADER is for the accepted epoch, and that a whole history precedes it.
-    fn check_new_leader(&self, packet: &QuorumPacket) -> Result<(), RoleExitReason> {
+    pub(super) fn check_new_leader(&self, packet: &QuorumPacket) -> Result<(), RoleExitReason> {
         let has_history = match self.mode {
             None => false,
             Some(SyncMode::Diff | SyncMode::Trunc) => true,
@@ -284,6 +289,15 @@ impl Synchronization {
             return Err(RoleExitReason::ProtocolError);
         }
         Ok(())
+    }
+
+    /// Returns the received snapshot with the commits that have followed it.
+    pub(super) fn offered_state(&self) -> Option<Database> {
+        let mut state = self.snapshot.clone()?;
+        for record in &self.committed {
+            state.apply_with(&record.header, &record.txn, false);
+        }
+        Some(state)
     }
 
     /// Replaces this server's history with the received snapshot, if there is one.
@@ -319,6 +333,15 @@ impl Synchronization {
         let mut next = AwaitingUpToDate::new(self.epoch, last_write, self.last, proposed, config);
         next.acknowledge(ctx, leader);
         next
+    }
+}
+
+fn sync_mode(packet: &QuorumPacket) -> Option<SyncMode> {
+    match packet.kind {
+        PacketKind::Diff => Some(SyncMode::Diff),
+        PacketKind::Trunc => Some(SyncMode::Trunc),
+        PacketKind::Snap => Some(SyncMode::Snap),
+        _ => None,
     }
 }
 

@@ -163,6 +163,7 @@ fn activity_metrics(status: &Status) -> MetricList {
         ("looking_count", Metric::Counter(stats.elections)),
         ("diff_count", Metric::Counter(stats.syncs_diff)),
         ("snap_count", Metric::Counter(stats.syncs_snap)),
+        ("digest_mismatches_count", Metric::Counter(stats.digest_mismatches)),
         ("quota_exceeded_error_per_namespace", Metric::CounterSet(counters.quota_errors())),
         ("election_time", Metric::Summary(counters.election.read())),
         ("fsynctime", Metric::Summary(counters.fsync.read())),

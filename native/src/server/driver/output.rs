@@ -74,6 +74,8 @@ impl Driver {
     /// Passes the turn's jobs to the log. An inline commit starts after the connections have been
     /// flushed, so that followers write a proposal at the same time as their leader.
     fn submit_jobs(&mut self) {
+        // A job may lower the bound, and must not be followed by the older one.
+        self.log.set_committed(self.endpoint.commit_bound());
         if self.jobs.is_empty() {
             return;
         }

@@ -87,7 +87,18 @@ impl PeerContext {
                 let epoch = self.packet_zxid.map(|zxid| format!("epoch {}", zxid.epoch()));
                 let epoch = epoch.unwrap_or_else(|| "an older epoch".into());
                 let accepted = own.epochs.accepted;
-                format!("{leader} proposed {epoch}, but this server's acceptedEpoch is {accepted}")
+                let refusal = format!(
+                    "{leader} proposed {epoch}, but this server's acceptedEpoch is {accepted}"
+                );
+                if self.packet_zxid.is_none_or(|zxid| zxid.epoch() >= own.last_logged.epoch()) {
+                    return refusal;
+                }
+                format!(
+                    "{refusal}, and it has transactions of a later epoch than that leader's. If \
+                     this repeats, the other servers have another history, and they will stop \
+                     when this one wins an election. Resynchronize the servers whose history you \
+                     do not keep"
+                )
             }
             RoleExitReason::ProtocolError => format!("{leader} violated the protocol"),
             RoleExitReason::NoQuorumInTime => {
@@ -108,6 +119,10 @@ impl PeerContext {
                 )
             }
             RoleExitReason::Synced => format!("{leader} has restored this server's history"),
+            RoleExitReason::TreeInDoubt => {
+                format!("connecting to {leader} again, to compare its tree with this server's")
+            }
+            RoleExitReason::Diverged => format!("{leader} lacks this server's committed data"),
             RoleExitReason::Reconfigured => {
                 "a reconfiguration changed this server's role or the leader".into()
             }

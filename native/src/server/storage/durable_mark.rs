@@ -9,11 +9,14 @@
 use std::fs::{self, File, Metadata};
 use std::os::unix::fs::MetadataExt;
 use std::path::Path;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant, SystemTime};
 
 use tracing::warn;
 use zablab_core::storage::mark::HistoryMark;
 use zablab_core::storage::{FileId, FileOp, StorageWriter};
+use zablab_core::types::Zxid;
 
 use super::disk::hard_links::unshare_mark;
 use super::disk::{Disk, DiskError, disk_error};
@@ -27,9 +30,24 @@ const MODIFIED_AHEAD: Duration = Duration::from_millis(10);
 /// The number of attempts to set the modification time, which fail if the thread is preempted.
 const POSTDATE_ATTEMPTS: usize = 3;
 
+/// The server's last commit. A job for each commit would wake the log thread, and split its batches.
+#[derive(Clone, Debug, Default)]
+pub(super) struct CommittedZxid(Arc<AtomicU64>);
+
+impl CommittedZxid {
+    pub(super) fn set(&self, zxid: Zxid) {
+        self.0.store(zxid.0, Ordering::Release);
+    }
+
+    fn get(&self) -> Zxid {
+        Zxid(self.0.load(Ordering::Acquire))
+    }
+}
+
 /// Decides when `durableZxid` is updated.
 #[derive(Debug, Default)]
 pub(super) struct MarkSchedule {
+    pub(super) committed: CommittedZxid,
     /// The time of the first sync since the last update, and the number of syncs since then.
     behind: Option<(Instant, u32)>,
     /// The time of the last update.
@@ -54,6 +72,18 @@ impl MarkSchedule {
         }
     }
 
+    /// Like [`MarkSchedule::write_if_due`], but also records a commit that no sync has followed.
+    pub(super) fn write_while_idle(&mut self, files: &mut StorageWriter, disk: &Disk) {
+        files.set_committed(self.committed.get());
+        let has_rested = self.written_at.is_none_or(|at| at.elapsed() >= MARK_DELAY / 2);
+        if has_rested && files.is_commit_unrecorded() {
+            self.behind = None;
+            self.write(files, disk);
+        } else {
+            self.write_if_due(files, disk);
+        }
+    }
+
     /// Returns whether a backup shares a mark that is still postdated. Replacing the file now would
     /// leave the backup with what looks like a server's own mark.
     fn is_too_early_to_unshare(&self, disk: &Disk) -> bool {
@@ -63,6 +93,7 @@ impl MarkSchedule {
 
     /// Updates the mark if it is behind. The log must have been synced.
     pub(super) fn write(&mut self, files: &mut StorageWriter, disk: &Disk) {
+        files.set_committed(self.committed.get());
         if files.is_durable_mark_behind() {
             // A separate handle leaves the log open.
             self.report(write_labeled(files, &mut disk.clone_handle()));
@@ -72,6 +103,7 @@ impl MarkSchedule {
 
     /// Records the exact end of the log when the server stops. This mark also holds for a copy.
     pub(super) fn write_final(&mut self, files: &mut StorageWriter, disk: &Disk) {
+        files.set_committed(self.committed.get());
         let mut ops = Vec::new();
         files.record_durable_mark(None, &mut ops);
         ops.push(FileOp::Sync(FileId::durable_mark()));

@@ -18,7 +18,7 @@ use zablab_core::storage::{FileId, FileOp, StorageWriter, Write, install_ops};
 use zablab_core::types::{WriteSeq, Zxid};
 
 use super::commit_stats::CommitStats;
-use super::durable_mark::MarkSchedule;
+use super::durable_mark::{CommittedZxid, MarkSchedule};
 use super::files_lock::FilesLock;
 use super::purge::purge_replaced_files;
 use super::snapshot::SnapshotThread;
@@ -111,6 +111,11 @@ impl Log {
         })
     }
 
+    /// Returns the handle through which the core thread reports its commits.
+    pub(super) fn committed_zxid(&self) -> CommittedZxid {
+        self.mark.committed.clone()
+    }
+
     /// Returns whether no job is queued.
     pub fn is_idle(&mut self) -> bool {
         self.receive();
@@ -120,7 +125,7 @@ impl Log {
     fn run_next(&mut self) -> Result<Step, PersistError> {
         self.receive();
         let Some(job) = self.pending.pop_front() else {
-            self.mark.write_if_due(&mut self.files, &self.disk);
+            self.mark.write_while_idle(&mut self.files, &self.disk);
             return Ok(Step::Idle);
         };
         match job {

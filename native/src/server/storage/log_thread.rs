@@ -10,9 +10,10 @@ use std::time::Duration;
 
 use zablab_core::config::FilesConfig;
 use zablab_core::storage::StorageWriter;
+use zablab_core::types::Zxid;
 
 use super::commit_stats::CommitStats;
-use super::durable_mark::MARK_DELAY;
+use super::durable_mark::{CommittedZxid, MARK_DELAY};
 use super::log::{Log, Step};
 use super::snapshot::SnapshotThread;
 use super::{Disk, Job};
@@ -29,6 +30,7 @@ pub struct LogThread {
     jobs: mpsc::Sender<Vec<Job>>,
     log: SharedLog,
     stats: Arc<CommitStats>,
+    committed: CommittedZxid,
     reader: Disk,
     thread: JoinHandle<()>,
 }
@@ -68,11 +70,12 @@ impl LogThread {
         };
 
         let log = Log::new((disk, files, config), queue, snapshots, inbox, stats.clone(), counters);
+        let committed = log.committed_zxid();
         let log = Arc::new(Mutex::new(Some(log)));
         let shared = Arc::clone(&log);
         let thread = threads::start_or_exit("log", move || run(&shared));
         log_thread.get_or_init(|| thread.thread().clone());
-        LogThread { jobs, log, stats, reader, thread }
+        LogThread { jobs, log, stats, committed, reader, thread }
     }
 
     /// Queues the jobs of one batch. After a failure, which the core has been notified of, they are
@@ -85,6 +88,11 @@ impl LogThread {
     /// Queues jobs without waking the log thread. [`InlineCommitter::commit`] must follow.
     pub fn queue_for_inline_commit(&self, jobs: Vec<Job>) {
         let _ = self.jobs.send(jobs);
+    }
+
+    /// Passes the server's last commit to the next update of `durableZxid`.
+    pub fn set_committed(&self, zxid: Zxid) {
+        self.committed.set(zxid);
     }
 
     /// Returns a handle for committing on another thread than the log thread.

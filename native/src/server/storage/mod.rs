@@ -35,7 +35,7 @@ pub use earlier_releases::ignored_data_warnings;
 pub use lock::{holder_pid, is_free, lock_path, wait_for_release};
 pub use owner::{DATA_FILE_MODE, copy_owner, create_dirs, create_new, create_public};
 pub use purge::PlannedPurge;
-pub use recovery::{inspect, inspect_live, open, replaced_summary};
+pub use recovery::{inspect, inspect_live, open, replaced_summary, require_no_divergence};
 pub use space::require_space;
 pub use tail_move::hide_interrupted_move;
 

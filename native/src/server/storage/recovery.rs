@@ -5,10 +5,11 @@ use std::time::{Duration, Instant};
 
 use tracing::{info, warn};
 use zablab_core::config::FilesConfig;
+use zablab_core::reason::Reason;
 use zablab_core::storage::epoch::{ACCEPTED_EPOCH, CURRENT_EPOCH};
 use zablab_core::storage::mark::HistoryMark;
 use zablab_core::storage::{
-    FileId, FileOp, RecoverError, Recovery, VerifiedRecovery, recover_verified,
+    FileId, FileOp, RecoverError, Recovery, VerifiedRecovery, divergence, recover_verified,
 };
 
 use super::disk::free_space::is_out_of_space;
@@ -102,6 +103,21 @@ pub fn inspect_live(
             None => return Ok(outcome?),
         }
         sleep(LIVE_RETRY_DELAY);
+    }
+}
+
+/// Checks that the server has not stopped to keep data that its leader lacked.
+///
+/// # Errors
+/// Returns the cause, and the steps to keep either history.
+pub fn require_no_divergence(disk: &Disk) -> Result<(), String> {
+    // Recovery reports a directory that cannot be listed.
+    let files = disk.list_without_creating().unwrap_or_default();
+    let mut reader = disk.reader();
+    match divergence::read(&files, &mut |file, at, len| reader.read(file, at, len)) {
+        Ok(None) => Ok(()),
+        Ok(Some(cause)) => Err(Reason::Diverged.message(&[&cause]).text),
+        Err(error) => Err(error.to_string()),
     }
 }
 

@@ -22,7 +22,8 @@ use crate::common::failure::Failure;
 use crate::server::config_file;
 use crate::server::preflight::{Purpose, check};
 use crate::server::storage::{
-    Disk, ignored_data_warnings, inspect_live, replaced_summary, require_space,
+    Disk, ignored_data_warnings, inspect_live, replaced_summary, require_no_divergence,
+    require_space,
 };
 use crate::tools::data_dir::DataDir;
 
@@ -103,6 +104,7 @@ pub fn check_startup(dir: &DataDir, output: &mut Output) -> Result<(), Failure> 
         Some(path) => check(path, Purpose::Report).map(drop),
         None => Ok(()),
     };
+    let checked = require_no_divergence(&disk).map_err(Failure::data).and(checked);
     if let Err(failure) = checked.and(require_space(&disk, &verified).map_err(Failure::data)) {
         let message =
             format!("the data is usable, but the server would not start: {}", failure.message);

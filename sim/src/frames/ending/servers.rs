@@ -189,7 +189,10 @@ fn rule_behind(stop: Stop) -> Option<Sentence> {
         | StopReason::DamagedLog
         | StopReason::DamagedSnapshot
         | StopReason::InconsistentFiles => Some(Sentence::UntrustedData),
-        StopReason::CounterExhausted | StopReason::NotInConfig | StopReason::Other => None,
+        StopReason::CounterExhausted
+        | StopReason::Diverged
+        | StopReason::NotInConfig
+        | StopReason::Other => None,
     }
 }
 

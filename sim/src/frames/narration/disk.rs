@@ -59,6 +59,7 @@ pub(super) fn halted(reason: Option<Reason>) -> S {
         Some(Reason::OutOfOrder) => S::HaltedOutOfOrder,
         Some(Reason::SyncFailed) => S::HaltedSyncFailed,
         Some(Reason::CounterExhausted) => S::HaltedCounterExhausted,
+        Some(Reason::Diverged) => S::HaltedDiverged,
         _ => S::Halted,
     }
 }

@@ -54,6 +54,8 @@ pub(super) fn narrate(
         Event::ConfigActivated { version } => Restated(S::ConfigActivated { version }),
         // The reply to the client reports the error.
         Event::ConfigVersionAhead { .. } => Omitted,
+        // Only a real server's log has it.
+        Event::DigestMismatch { .. } => Omitted,
         Event::LeaderDesignated { leader } => Restated(S::LeaderDesignated { leader }),
         Event::ReadOnlyBegan => Restated(S::ReadonlyEntered),
         Event::ReadOnlyEnded => Restated(S::ReadonlyLeft),
@@ -194,6 +196,8 @@ fn role_left(why: RoleExitReason, awaits_disk: bool) -> S {
         RoleExitReason::CannotCut => S::LeftCannotTruncate,
         RoleExitReason::Synced => S::LeftToVote,
         RoleExitReason::Reconfigured => S::LeftReconfigured,
+        RoleExitReason::TreeInDoubt => S::LeftToCompare,
+        RoleExitReason::Diverged => S::LeftDiverged,
     }
 }
 

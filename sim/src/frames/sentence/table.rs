@@ -185,6 +185,8 @@ sentences! {
         LeftCannotTruncate = "left.cannot.truncate", Major, Decisive(Roles);
         LeftReconfigured = "left.reconfigured", Major, Decisive(Roles);
         LeftToVote = "left.to.vote", Major, Decisive(Roles);
+        LeftToCompare = "left.to.compare", Major, Decisive(Roles);
+        LeftDiverged = "left.diverged", Major, Decisive(Roles);
         LeftCannotListen = "left.cannot.listen", Major, Decisive(Roles);
         LeftAfterPause = "left.after.pause", Major, Decisive(Roles);
         DiskTimeoutJoining = "disk.timeout.joining", Major, Decisive(Any);
@@ -217,6 +219,7 @@ sentences! {
         HaltedSyncFailed = "halted.sync", Critical, Decisive(Any);
         HaltedOutOfOrder = "halted.gap", Critical, Decisive(Any);
         HaltedCounterExhausted = "halted.counter", Critical, Decisive(Any);
+        HaltedDiverged = "halted.diverged", Critical, Decisive(Any);
         Exited { code: String } = "halted.exit", Critical, Decisive(Any);
         Stopped { why: Diagnostic } = "stopped", Critical, Decisive(Any);
         RefusedOutOfOrder = "refused.gap", Critical, Decisive(Any);

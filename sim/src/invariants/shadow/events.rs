@@ -1,7 +1,7 @@
 //! Follows the servers' roles, their trees and the committed order through the trace events.
 
 use zablab_core::sorted::SortedMap;
-use zablab_core::trace::{Event, Role};
+use zablab_core::trace::{Event, Role, RoleExitReason};
 use zablab_core::types::{ServerId, Zxid};
 use zablab_core::wire::quorum::PacketKind;
 
@@ -13,6 +13,12 @@ impl ShadowState {
     pub(in crate::invariants) fn on_event(&mut self, id: ServerId, event: &Event) {
         match event {
             Event::RoleChanged { role, .. } => self.role_changed(id, *role),
+            // The server returns to its leader without an election, and with its whole log applied.
+            Event::RoleLeft { why: RoleExitReason::TreeInDoubt, .. } => {
+                let server = self.server_mut(id);
+                server.leave_role();
+                server.tree = server.state_after_issued_writes().history;
+            }
             Event::RoleLeft { .. }
             | Event::DiskTimedOut { .. }
             | Event::DiskFellBehind { .. }

@@ -22,6 +22,8 @@ pub(super) fn second_template(reason: Reason) -> &'static str {
         Reason::DiskFull => "no space left on the disk",
         Reason::SyncFailed => "the sync failed",
         Reason::OutOfOrder => "cannot append transaction {}: its zxid does not come after {}",
+        // No release has stored this message without its code.
+        Reason::Diverged => reason.template(),
         Reason::LoginFailed => "{} from {} failed: {}",
         Reason::EmptyDisk => "no data found; starting with an empty database",
         Reason::DigestMismatch => "the tree digest at {} does not match the digest in the log",

@@ -9,19 +9,20 @@ use crate::script::syntax::ast::{Command, Line, Script};
 
 /// The result of [`play_leniently`].
 #[derive(Debug)]
-pub(crate) struct LenientRun {
+pub struct LenientRun {
     /// A script that takes the same steps, and whose commands can all be executed.
     pub(crate) script: Script,
-    pub(crate) played: CompletedRun,
+    /// The whole run.
+    pub played: CompletedRun,
     /// The lines that failed. An invariant violation is listed once.
-    pub(crate) failures: Vec<(u32, Failure)>,
+    pub failures: Vec<(u32, Failure)>,
 }
 
 /// Runs a script. A `run until` that times out has waited, and the script continues.
 ///
 /// # Errors
 /// Fails if the script is invalid on any protocol, or exceeds a limit.
-pub(crate) fn play_leniently(script: &Script) -> Result<LenientRun, Failure> {
+pub fn play_leniently(script: &Script) -> Result<LenientRun, Failure> {
     let mut runner = ScriptRunner::for_script(script).map_err(|(_, failure)| failure)?;
 
     let mut lines = Vec::new();

@@ -45,7 +45,7 @@ use crate::simulation::trace::TraceEvent;
 use crate::simulation::world::World;
 use crate::trace_json::TraceHash;
 pub(crate) use dry_run::{LineOutcome, dry_run};
-pub(crate) use lenient::{LenientRun, play_leniently};
+pub use lenient::{LenientRun, play_leniently};
 pub(crate) use unchecked::{MarkPosition, UncheckedRun, play_unchecked};
 
 /// The interval between fingerprints. A replay that has diverged stays different, so sampling finds

@@ -133,10 +133,7 @@ impl World {
         let mut moved = false;
         let mut is_elected = false;
         for event in out.events.drain(..) {
-            // Failed logins are only for a real server's log. Stored trace hashes do not have them.
-            if let Event::ClientRefused { why, .. } = &event
-                && why.reason == Some(Reason::LoginFailed)
-            {
+            if is_only_logged(&event) {
                 continue;
             }
 
@@ -288,6 +285,7 @@ impl World {
         let running = node.running.server_mut().filter(|it| it.snapshots.blocking.is_none());
         let Some(running) = running else { return Ok(()) };
 
+        running.io.note_commit(&mut node.disk, running.process.commit_bound(), self.now.0);
         let had_snapshot = running.io.snapshot().is_some();
         let has_begun = running.io.start_next(&mut node.disk, node.sync_us)?;
         if !had_snapshot && running.io.snapshot().is_some() {
@@ -381,5 +379,14 @@ fn opener_address(host: Host, lane: HalfConnectionId) -> String {
     match host {
         Host::Server(sid) => format!("{}:{port}", sim_config::address(sid, PortKind::Client).host),
         Host::Client(id) => format!("{}:{port}", sim_config::client_address(id)),
+    }
+}
+
+/// Returns whether an event is only for a real server's log. Stored trace hashes do not have it.
+fn is_only_logged(event: &Event) -> bool {
+    match event {
+        Event::ClientRefused { why, .. } => why.reason == Some(Reason::LoginFailed),
+        Event::DigestMismatch { .. } => true,
+        _ => false,
     }
 }

@@ -51,10 +51,15 @@ impl Ensemble {
     /// Like [`Ensemble::configured`], with the proxies that the faults of the network need.
     pub fn with_proxies(size: u16, settings: &str) -> Ensemble {
         let mut ensemble = Ensemble::stopped(size, settings);
-        let ids: Vec<u16> = ensemble.ids().collect();
-        ensemble.servers.enable_proxies(&ids).expect("ports are free");
+        ensemble.enable_proxies();
         ensemble.start_all();
         ensemble
+    }
+
+    /// Routes the links between the servers through proxies, from their next configuration on.
+    pub fn enable_proxies(&mut self) {
+        let ids: Vec<u16> = self.ids().collect();
+        self.servers.enable_proxies(&ids).expect("ports are free");
     }
 
     /// Like [`Ensemble::configured`], but neither writes a file nor starts a server.

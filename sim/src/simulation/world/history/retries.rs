@@ -37,7 +37,9 @@ impl RoleFailure {
             RoleExitReason::LeaderLost | RoleExitReason::CannotCut => RoleFailure::Disconnected,
             RoleExitReason::CounterUsedUp
             | RoleExitReason::Synced
-            | RoleExitReason::Reconfigured => return None,
+            | RoleExitReason::Reconfigured
+            | RoleExitReason::TreeInDoubt
+            | RoleExitReason::Diverged => return None,
         })
     }
 

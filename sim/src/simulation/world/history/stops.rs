@@ -18,6 +18,8 @@ pub(crate) enum StopReason {
     SyncFailed,
     OutOfOrder,
     CounterExhausted,
+    /// The leader lacks data that the server has committed.
+    Diverged,
     DamagedEpoch,
     DamagedLog,
     DamagedSnapshot,
@@ -35,6 +37,7 @@ impl StopReason {
             StopReason::SyncFailed => "stop.SyncFailed",
             StopReason::OutOfOrder => "stop.OutOfOrder",
             StopReason::CounterExhausted => "stop.CounterExhausted",
+            StopReason::Diverged => "stop.Diverged",
             StopReason::DamagedEpoch => "stop.DamagedEpoch",
             StopReason::DamagedLog => "stop.DamagedLog",
             StopReason::DamagedSnapshot => "stop.DamagedSnapshot",
@@ -50,6 +53,7 @@ impl StopReason {
             Some(Reason::SyncFailed) => StopReason::SyncFailed,
             Some(Reason::OutOfOrder) => StopReason::OutOfOrder,
             Some(Reason::CounterExhausted) => StopReason::CounterExhausted,
+            Some(Reason::Diverged) => StopReason::Diverged,
             _ => StopReason::Other,
         }
     }
