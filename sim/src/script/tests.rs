@@ -460,3 +460,15 @@ proptest! {
         prop_assert_eq!(parse_syntax(&print(&script)), Ok(script));
     }
 }
+
+#[test]
+fn a_printed_string_has_escapes_instead_of_control_characters() {
+    let action = parse_action("c1: create /a \"\u{1b}[2J\u{7}\u{2028}\"").expect("it parses");
+    let printed = action.to_string();
+    assert!(printed.ends_with(r#""\u001b[2J\u0007\u2028""#), "{printed}");
+    assert_eq!(parse_action(&printed).ok(), Some(action));
+
+    for escape in [r"\u1b", r"\ud800", r"\u"] {
+        assert!(parse_action(&format!("c1: create /a \"{escape}\"")).is_err(), "{escape}");
+    }
+}

@@ -371,10 +371,11 @@ fn string(chars: &[char], at: &mut usize, closing: &str) -> Result<Token, Mismat
                 match escaped {
                     Some('n') => text.push('\n'),
                     Some('t') => text.push('\t'),
+                    Some('u') => text.push(code_point(chars, at)?),
                     Some(c @ ('"' | '\\')) => text.push(c),
                     Some(c) => {
                         return Err((
-                            "one of \\\" \\\\ \\n \\t".into(),
+                            "one of \\\" \\\\ \\n \\t \\u".into(),
                             Found::Text(format!("\\{c}")),
                         ));
                     }
@@ -383,6 +384,17 @@ fn string(chars: &[char], at: &mut usize, closing: &str) -> Result<Token, Mismat
             }
             Some(c) => text.push(c),
         }
+    }
+}
+
+/// Reads the four hexadecimal digits after `\u`.
+fn code_point(chars: &[char], at: &mut usize) -> Result<char, Mismatch> {
+    let digits: String =
+        chars[*at..].iter().take(4).take_while(|c| c.is_ascii_hexdigit()).collect();
+    *at += digits.len();
+    match u32::from_str_radix(&digits, 16).ok().and_then(char::from_u32) {
+        Some(c) if digits.len() == 4 => Ok(c),
+        _ => Err(("a character such as \\u001b".into(), Found::Text(format!("\\u{digits}")))),
     }
 }
 
