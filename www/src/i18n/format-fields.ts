@@ -37,9 +37,16 @@ export function errorName(code: number): string {
   return ERRORS.get(code) ?? String(code);
 }
 
-/** Reads a path, and abbreviates the unique prefix that recipes give their znodes. */
+/** Of a longer path, a text shows this many characters of its start and of its end. */
+const PATH_END_LENGTH = 40;
+
+/** Reads a path, and abbreviates it if it is long, or has the unique prefix of a recipe's znode. */
 export function shortPath(value: unknown): string {
-  return textOf(value).replace(/\/_c_[0-9a-f]{16}-/, "/…");
+  const path = textOf(value).replace(/\/_c_[0-9a-f]{16}-/, "/…");
+  const characters = [...path];
+  if (characters.length <= 2 * PATH_END_LENGTH) return path;
+  characters.splice(PATH_END_LENGTH, characters.length - 2 * PATH_END_LENGTH, "…");
+  return characters.join("");
 }
 
 /** Keeps the first `length` characters of a longer text, and adds an ellipsis. */

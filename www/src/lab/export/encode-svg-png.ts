@@ -5,6 +5,7 @@ import { estimate } from "../../stage/pieces/text";
 import type { Paint } from "./colors";
 import { wrapText } from "./line-breaks";
 import type { Drawing } from "./element-to-svg";
+import { printable } from "./printable";
 import { escapeXml, SANS_FONTS } from "./xml";
 
 export type ImageText = {
@@ -28,10 +29,10 @@ const PNG_SCALE = 2;
 export function composeImage(drawing: Drawing, text: ImageText, paint: Paint): Drawing {
   const { width } = drawing;
   const { size, lineHeight, weight } = text.captions ? ANIMATION_FONT : IMAGE_FONT;
-  const widthOf = (line: string): number => estimate(line, size, weight);
+  const widthOf = widthMeasure(size, weight);
   const warning = wrapText(text.warning, width - 2 * MARGIN, widthOf);
   const wrap = (caption: string): string[] =>
-    wrapText(caption, width - 3 * MARGIN - TIME_EMS * size, widthOf);
+    wrapText(printable(caption), width - 3 * MARGIN - TIME_EMS * size, widthOf);
   const caption = wrap(text.caption);
   const rows = Math.max(1, caption.length, ...(text.captions ?? []).map((one) => wrap(one).length));
   const top = warning.length > 0 ? PADDING + warning.length * lineHeight : 0;
@@ -51,7 +52,7 @@ export function composeImage(drawing: Drawing, text: ImageText, paint: Paint): D
     '<svg xmlns="http://www.w3.org/2000/svg" xmlns:xlink="http://www.w3.org/1999/xlink"',
     ` width="${width}" height="${height}" viewBox="0 0 ${width} ${height}"`,
     ` xml:lang="${text.language}" font-family="${SANS_FONTS}">`,
-    `<title>${escapeXml(`${text.warning} ${text.caption}`.trim() || "Zablab")}</title>`,
+    `<title>${escapeXml(`${text.warning} ${printable(text.caption)}`.trim() || "Zablab")}</title>`,
     band(0, height, "board"),
     `<g transform="translate(0 ${top})">${drawing.svg}</g>`,
     top > 0 ? band(0, top, "danger") : "",
@@ -63,6 +64,13 @@ export function composeImage(drawing: Drawing, text: ImageText, paint: Paint): D
     "</svg>",
   ].join("");
   return { svg, width, height };
+}
+
+/** The estimate is the same on every computer, but too small for wide letters of other scripts. */
+function widthMeasure(size: number, weight: number): (text: string) => number {
+  const context = document.createElement("canvas").getContext("2d");
+  if (context) context.font = `${weight} ${size}px ${SANS_FONTS}`;
+  return (text) => Math.max(estimate(text, size, weight), context?.measureText(text).width ?? 0);
 }
 
 export const encodeSvg = (svg: string): Blob => new Blob([svg], { type: "image/svg+xml" });

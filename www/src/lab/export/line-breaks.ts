@@ -3,12 +3,19 @@
 /** A word or one Chinese character, with the punctuation that must stay on its line. */
 const UNBREAKABLE =
   /[（“]*(?:\p{sc=Han}|[^\s\p{sc=Han}，。；：、！？（）“”]+)[，。；：、！？）”]*\s*|./gsu;
+/** A character with its accents. */
+const CHARACTER = /.\p{M}*/gsu;
 
-/** Breaks text into lines of at most `width`. A longer word gets a line of its own. */
-export function wrapText(text: string, width: number, widthOf: (text: string) => number): string[] {
+type WidthOf = (text: string) => number;
+
+/** Breaks text into lines of at most `width`. A longer word is broken between its characters. */
+export function wrapText(text: string, width: number, widthOf: WidthOf): string[] {
+  const parts = [...text.matchAll(UNBREAKABLE)].flatMap(([word]) =>
+    widthOf(word.trimEnd()) > width ? (word.match(CHARACTER) ?? []) : [word],
+  );
   const lines: string[] = [];
   let line = "";
-  for (const [part] of text.matchAll(UNBREAKABLE)) {
+  for (const part of parts) {
     if (line && widthOf((line + part).trimEnd()) > width) {
       lines.push(line.trimEnd());
       line = "";

@@ -5,6 +5,7 @@ import { textOf } from "../../i18n/parts";
 import { t } from "../../i18n/t.svelte";
 import type { LabView } from "../../engine/model/api";
 import { restRow, rowsOf } from "../transcript/rows";
+import { printable, printableLines } from "./printable";
 
 type Line = { position: number; time: string; text: string };
 
@@ -30,7 +31,7 @@ function storyLines({ ownStory, cursor }: LabView): { position: number; line: st
     .filter(({ position }) => position <= cursor.position)
     .map(({ position, heading, text }) => ({
       position,
-      line: `\n${[heading, text].filter(Boolean).join("\n")}\n`,
+      line: `\n${printableLines([heading, text].filter(Boolean).join("\n"))}\n`,
     }));
 }
 
@@ -38,10 +39,12 @@ export function transcriptText(lab: LabView, title = lab.exercise?.title): strin
   const lines = transcriptLines(lab, Infinity);
   const width = lines.at(-1)?.time.length ?? 0;
   const titles = new Set([t("page.title"), title, lab.ownStory?.title]);
-  const header = [...titles, lab.exercise?.question, bugWarning(lab.bugs)].filter(Boolean);
+  const header = [...titles, lab.exercise?.question, bugWarning(lab.bugs)].flatMap((text) =>
+    text ? [printable(text)] : [],
+  );
   const steps = lines.map(({ position, time, text }) => ({
     position,
-    line: `${time.padStart(width)}  ${text}`,
+    line: `${time.padStart(width)}  ${printable(text)}`,
   }));
   const body = [...steps, ...storyLines(lab)].sort((a, b) => a.position - b.position);
   return [...header, "", ...body.map(({ line }) => line), ""].join("\n");

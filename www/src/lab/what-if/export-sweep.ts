@@ -11,6 +11,7 @@ import { createPaint } from "../export/colors";
 import { snapshot } from "../export/element-to-svg";
 import { composeImage, encodePng } from "../export/encode-svg-png";
 import { withOffScreen } from "../export/off-screen";
+import { printable } from "../export/printable";
 import SweepFigure from "./SweepFigure.svelte";
 import {
   answerText,
@@ -44,7 +45,10 @@ export async function sweepImage(props: ComponentProps<typeof SweepFigure>): Pro
 }
 
 /** Returns a header, and a row for each value or moment. */
-export function sweepTable(scene: Scene, result: SweepResult): Cell[][] {
+export const sweepTable = (scene: Scene, result: SweepResult): Cell[][] =>
+  wordTable(scene, result).map((row) => row.map(printable));
+
+function wordTable(scene: Scene, result: SweepResult): string[][] {
   const bands = wordBands(scene, result);
   const question = questionText(scene, result);
   if (!result.unit) {
