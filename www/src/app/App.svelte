@@ -2,7 +2,11 @@
 <script lang="ts">
   import { onMount } from "svelte";
 
-  import { canStore } from "../engine/model/storage/browser-storage";
+  import {
+    hasRefusedWrites,
+    probeStorage,
+    watchRefusedWrites,
+  } from "../engine/model/storage/browser-storage";
   import { preloadIndex } from "../manual/search/preload";
   import { acceptLogs } from "../real/logs/intake";
   import { acceptFiles } from "../ui/file-drop.svelte";
@@ -44,6 +48,7 @@
   let labMounted = $state(initial.name === "lab");
   let liveMounted = $state(initial.name === "live");
   let term = $state<string | null>(null);
+  let isUnsaved = $state(false);
 
   const isInCourse = $derived(route.name === "lesson" || route.name === "challenge");
   const gallery = $derived(route.name === "learn" ? galleryRouteOf(route.path) : null);
@@ -76,9 +81,16 @@
     acceptFiles();
   }
   onMount(() => (embedded ? undefined : enableOffline()));
+
+  onMount(() => {
+    if (embedded) return;
+    probeStorage();
+    isUnsaved = hasRefusedWrites();
+    return watchRefusedWrites(() => (isUnsaved = hasRefusedWrites()));
+  });
 </script>
 
-{#if !embedded && !canStore()}
+{#if isUnsaved}
   <LazyComponent load={() => import("../ui/StorageNotice.svelte")} />
 {/if}
 

@@ -3,7 +3,8 @@
   import { t } from "../i18n/t.svelte";
   import Icon from "./Icon.svelte";
 
-  const STYLE = `display: flex; align-items: center; justify-content: center; gap: 0.625rem;
+  const STYLE = `position: sticky; top: 0; z-index: 20;
+    display: flex; align-items: center; justify-content: center; gap: 0.625rem;
     padding: 0.125rem 0.75rem; background: var(--spot); font-size: var(--t-14)`;
 
   let isOpen = $state(true);

@@ -17,6 +17,10 @@ const unsavedConversions = {
   browser: new Map<string, Conversion>(),
 };
 
+/** The keys of each area whose last write the browser has refused. */
+const refusedKeys = { tab: new Set<string>(), browser: new Set<string>() };
+const refusalListeners = new Set<() => void>();
+
 export function readText(area: Area, key: string): string | null {
   try {
     const text = storageOf(area).getItem(key);
@@ -27,16 +31,36 @@ export function readText(area: Area, key: string): string | null {
   }
 }
 
-/** Null removes the key. Returns false if the browser refuses. */
+/** Null removes the key. Returns false if the browser refuses, which the page then shows. */
 export function writeText(area: Area, key: string, text: string | null): boolean {
   try {
-    if (text === null) storageOf(area).removeItem(key);
-    else storageOf(area).setItem(key, text);
-    unsavedConversions[area].delete(key);
-    return true;
+    const storage = storageOf(area);
+    if (text === null) storage.removeItem(key);
+    else if (storage.getItem(key) !== text) storage.setItem(key, text);
   } catch {
+    setRefused(area, key, true);
     return false;
   }
+  unsavedConversions[area].delete(key);
+  setRefused(area, key, false);
+  return true;
+}
+
+function setRefused(area: Area, key: string, isRefused: boolean): void {
+  const hadRefusals = hasRefusedWrites();
+  if (isRefused) refusedKeys[area].add(key);
+  else refusedKeys[area].delete(key);
+  // A write may come from a component that is rendering, and so must not change any state.
+  if (hasRefusedWrites() !== hadRefusals) refusalListeners.forEach((one) => queueMicrotask(one));
+}
+
+/** True while the storage lacks anything that this page has tried to store. */
+export const hasRefusedWrites = (): boolean => refusedKeys.tab.size + refusedKeys.browser.size > 0;
+
+/** Calls `listener` whenever `hasRefusedWrites` has changed. Returns a function that ends this. */
+export function watchRefusedWrites(listener: () => void): () => void {
+  refusalListeners.add(listener);
+  return () => void refusalListeners.delete(listener);
 }
 
 /** Like `writeText`. If the browser refuses, this page still reads `text` until the value changes. */
@@ -46,9 +70,10 @@ export function writeConverted(area: Area, key: string, text: string): boolean {
   return false;
 }
 
-/** False if `localStorage` is blocked or full. */
-export const canStore = (): boolean =>
-  writeText("browser", "zablab-probe", "1") && writeText("browser", "zablab-probe", null);
+/** Finds out whether `localStorage` is blocked or full, before the user has made anything. */
+export function probeStorage(): void {
+  if (writeText("browser", "zablab-probe", "1")) writeText("browser", "zablab-probe", null);
+}
 
 export function storedKeys(area: Area, prefix: string): string[] {
   try {
