@@ -32,6 +32,7 @@ const LONG_TESTS = [
   "course/guessing",
   "course/one-hour",
   "course/one-path",
+  "engine/history-model",
   "engine/long-runs",
   "engine/same-position",
   "engine/twin",

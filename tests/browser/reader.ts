@@ -5,7 +5,7 @@ import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
 import type { LabApi } from "../../www/src/engine/model/api";
-import { runFor, runUntil } from "./clock";
+import { runUntil } from "./clock";
 import { waitFor } from "./harness";
 
 declare global {
@@ -110,12 +110,9 @@ export const until = async (
   return now;
 };
 
-/** Advances the clock past the delay after which the page saves the run, and waits for the save. */
-export const saved = async (page: Page): Promise<void> => {
-  await runFor(page, 1_600);
-  // The core answers in order, so the page's own export finishes first.
-  await page.evaluate(() => window.zablab.lab.queries.exportAs("zlab"));
-};
+/** Waits until the open run is stored, which needs the simulator. */
+export const saved = (page: Page): Promise<void> =>
+  waitFor(page, () => window.zablab.lab.status === "ready" && sessionStorage.getItem("zablab.run"));
 
 /** Clicks a button, and returns the file that it offers. */
 export async function download(page: Page, name: string): Promise<Buffer> {

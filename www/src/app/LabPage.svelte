@@ -9,7 +9,7 @@
   import { t } from "../i18n/t.svelte";
   import { FREE_PLAY, type FreePlaySize } from "../engine/model/setups/free-play";
   import { Lab } from "../engine/model/lab.svelte";
-  import { keepRun } from "../engine/model/storage/restore-after-reload.svelte";
+  import { RunKeeper } from "../engine/model/storage/stored-runs";
   import { whatIfOf } from "../engine/model/reruns/what-if.svelte";
   import { type Arrangement, ARRANGEMENTS } from "../stage/ensemble/layout/types";
   import { viewport } from "../ui/breakpoints.svelte";
@@ -43,7 +43,7 @@
   const lab = new Lab(recorded ? ahead(core, recorded) : core, WORKBENCH_PLAYBACK);
   // For the browser tests and the developer console.
   Object.defineProperty(window, "zablab", { value: { lab }, configurable: true });
-  keepRun(lab);
+  const keeper = new RunKeeper(lab, isNewVisit);
   onDestroy(() => lab.dispose());
 
   const workspace = new Workspace(untrack(() => settings));
@@ -56,13 +56,15 @@
   /** The arrangement that a link has asked for, and the run that it has opened. */
   let linked = $state.raw<{ run: number; arrangement: Arrangement } | null>(null);
 
+  /** An earlier export would hold up playback until the simulator has loaded. */
+  const canSave = $derived(hasFirstRun && lab.status === "ready");
   const { story, showsStory } = $derived(launcher);
   /** A scenario that is not a story has its text beside the stage. */
   const described = $derived(launcher.guide?.isStory === false ? launcher.guide : null);
 
   const items = $derived(
     scenarioMenu(workspace, {
-      onfreeplay: () => startFreePlay(FREE_PLAY),
+      onfreeplay: () => void startFreePlay(FREE_PLAY),
       onexample: startExample,
       onprevious: lab.previousRun === null ? null : openPrevious,
       onfaults: (random) => workbench?.openFaults(random),
@@ -102,10 +104,10 @@
     void launcher.start(setup);
   }
 
-  function startFreePlay(size: FreePlaySize): void {
+  function startFreePlay(size: FreePlaySize): Promise<void> {
     leaveRun();
     workspace.show("servers");
-    void launcher.startFreePlay(size);
+    return launcher.startFreePlay(size);
   }
 
   function openPrevious(): void {
@@ -165,6 +167,20 @@
     });
   });
 
+  $effect(() => {
+    if (canSave) untrack(() => void keeper.start());
+  });
+
+  // The editor of a lecture offers the stored link.
+  $effect(() => {
+    if (canSave && !visible) untrack(() => void lab.opener.saveWithNewLink());
+  });
+
+  function onpagehide(): void {
+    workspace.save();
+    lab.opener.saveCursor();
+  }
+
   // A file from another page waits for the first run, which would otherwise replace it.
   $effect(() => {
     if (!hasFirstRun || !dropZone) return;
@@ -188,7 +204,7 @@
     if (window.location.hash !== "#/lab") return;
     lab.opener.supersede();
     if (!launcher.guide) return;
-    if (!lab.canUndo) startFreePlay(FREE_PLAY);
+    if (!lab.canUndo) void startFreePlay(FREE_PLAY);
     else if (showsStory) launcher.closeGuide();
   }
 
@@ -213,7 +229,8 @@
   });
 </script>
 
-<svelte:window {onhashchange} onpagehide={() => workspace.save()} />
+<svelte:window {onhashchange} {onpagehide} />
+<svelte:document onvisibilitychange={() => lab.opener.saveCursor()} />
 
 {#if showsStory}
   <LazyComponent

@@ -4,17 +4,14 @@ import { storyAt, SWEEP_SCREEN } from "../course/stories/stories";
 import { isolate } from "../i18n/format";
 import { currentLanguage, t } from "../i18n/t.svelte";
 import type { LabWith } from "../engine/model/api";
+import { hasWork } from "../engine/model/commands/run-history.svelte";
 import {
   FREE_PLAY,
   freePlayScript,
   type FreePlaySize,
   freePlaySizeOf,
 } from "../engine/model/setups/free-play";
-import {
-  restoreRun,
-  storedRun,
-  storedView,
-} from "../engine/model/storage/restore-after-reload.svelte";
+import { restoreRun, storedRun } from "../engine/model/storage/stored-runs";
 import { sweepIn } from "../lab/what-if/sweep-query";
 import { openAddress } from "../manual/open-address";
 import type { OpenScenario } from "../manual/open-scenario";
@@ -146,7 +143,7 @@ export class Launcher {
     this.#looksCloser = asksForLab();
     this.#address = address;
     if (restore && !isGuided && (await restoreRun(this.#lab))) return this.showOwnStory();
-    const [stored, view] = restore && isGuided ? [storedRun(), storedView()] : [];
+    const stored = restore && isGuided ? storedRun() : undefined;
     if (address !== null) {
       await this.open(address).catch((error: unknown) => {
         console.warn(error);
@@ -159,9 +156,9 @@ export class Launcher {
     // A scenario that the user has not changed stays a prepared run.
     if (
       guide &&
-      stored &&
-      view?.history.done.length &&
-      (await this.#lab.opener.openLink(stored, view))
+      stored?.view &&
+      hasWork(stored.view.history) &&
+      (await this.#lab.opener.openLink(stored.link, stored.view))
     ) {
       this.#guide = { ...guide, run: this.#lab.runs };
       if (outline) await this.#lab.opener.setOutline(outline);

@@ -5,7 +5,7 @@
   import { t } from "../i18n/t.svelte";
   import type { LabView } from "../engine/model/api";
   import { rescue } from "../engine/model/reruns/spare-simulator";
-  import { storeRun } from "../engine/model/storage/restore-after-reload.svelte";
+  import { storeRun } from "../engine/model/storage/stored-runs";
   import { linkToFile } from "../engine/model/storage/run-file";
   import { download } from "./download";
 
@@ -14,7 +14,7 @@
   const recovery = untrack(() => lab.journal && rescue(lab.journal, lab.cursor));
 
   function restart(link: string): void {
-    storeRun(link);
+    storeRun({ link });
     window.history.replaceState(null, "", link);
     window.location.reload();
   }

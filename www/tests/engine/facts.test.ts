@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { linkToFile, readTextFile } from "../../src/engine/model/storage/run-file";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
-import { restoreRun, storeRun } from "../../src/engine/model/storage/restore-after-reload.svelte";
+import { restoreRun, storeRun } from "../../src/engine/model/storage/stored-runs";
 import { defined } from "../support/defined";
 import { realPort } from "../support/real";
 import { pictureOf } from "../support/scripted";
@@ -182,7 +182,7 @@ describe("reopening", () => {
     lab.edits.nameBranch(1, "middle");
     const link = (await lab.queries.exportAs("zlab"))?.text ?? "";
     await lab.player.advanceBy(12_345);
-    storeRun(link, lab.queries.viewState());
+    storeRun({ link, view: lab.queries.viewState() });
 
     const reloaded = new Lab(realPort());
     expect(await restoreRun(reloaded)).toBe(true);

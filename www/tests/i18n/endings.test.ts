@@ -196,6 +196,11 @@ test("the run without a cause continues as a named branch that keeps the write",
   await lab.edits.switchBranch(0);
   expect(lab.cursor).toMatchObject({ branch: 0, position });
   expect(search.causes).toHaveLength(3);
+
+  // Undo takes back the rerun as a whole.
+  await lab.edits.switchBranch(1);
+  await lab.edits.undo();
+  expect([lab.cursor.branch, lab.position, lab.canRedo]).toEqual([0, position, true]);
 });
 
 test("the run without a bug continues as a new run, and the original can be reopened", async () => {

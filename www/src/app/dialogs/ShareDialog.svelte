@@ -4,6 +4,7 @@
 
   import { runScript } from "../../lab/editor/simulator-requests";
   import type { DiagramRange } from "../../lab/export/diagram-ranges";
+  import { droppedPositions, ownStops } from "../../lab/transcript/stops";
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import type { Export, LabWith } from "../../engine/model/api";
   import { linkToFile } from "../../engine/model/storage/run-file";
@@ -32,7 +33,7 @@
   import ShareStory from "./ShareStory.svelte";
 
   type Props = {
-    lab: LabWith<"player" | "queries" | "dismiss">;
+    lab: LabWith<"player" | "edits" | "queries" | "dismiss">;
     workspace: Workspace;
     /** The name of the run, or an empty string. */
     name: string;
@@ -58,6 +59,10 @@
   // An unanswered exercise has its title in the run.
   const query = $derived(linkQuery(lab.futureHidden ? "" : title, workspace.linkView(view)));
   const link = $derived(fragment && linkTo(fragment + query));
+  const dropped = $derived.by(() => {
+    if (!lab.recording || lab.droppedStops.length === 0) return [];
+    return droppedPositions(lab, ownStops(lab.recording.record, lab.seenPosition));
+  });
   const height = $derived(lab.ownStory ? STORY_EMBED_HEIGHT_PX : undefined);
   const embed = $derived(
     fragment &&
@@ -183,7 +188,7 @@
     </p>
     {#if fragment}
       <p>
-        <a href={addToPlaylistAddress(fragment, title, workspace.droppedStops)}>
+        <a href={addToPlaylistAddress(fragment, title, dropped)}>
           {t("share.toPlaylist")}
         </a>
       </p>
@@ -220,7 +225,7 @@
     {#if view === "servers" && showsGif}
       <Lazy load={() => import("../../lab/export/SaveGif.svelte")}>
         {#snippet children({ default: SaveGif })}
-          <SaveGif {lab} {title} bind:dropped={workspace.droppedStops} />
+          <SaveGif {lab} {title} />
         {/snippet}
       </Lazy>
     {/if}

@@ -9,12 +9,12 @@ export type { Narrates } from "./picture/picture";
 export type { Outage, PhaseSpan } from "./record/phases-and-outages";
 export type { Fold } from "./record/time-map";
 export type { ActionAt } from "./record/branch-record";
-export type { ViewState } from "./commands/run-commands.svelte";
+export type { ViewState } from "./commands/autosave";
 export type { LabView } from "./lab-view";
 export type { Export } from "./commands/simulator-queries";
 export type { Refusal } from "./commands/simulator-session.svelte";
 export type { StepBy } from "./playback/step-targets";
-export type { HistoryEntry } from "./commands/undo-stack.svelte";
+export type { HistoryEntry, StopId } from "./commands/run-history.svelte";
 
 type Commands = Exclude<keyof Lab, keyof LabView | "backend" | "dispose">;
 

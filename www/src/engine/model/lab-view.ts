@@ -9,7 +9,9 @@ import type { Outage, PhaseSpan } from "./record/phases-and-outages";
 import type { Picture, Selection } from "./picture/picture";
 import type { Playback, Wait } from "./playback/playback.svelte";
 import type { LabState, Replay, RunBackend } from "./commands/run-backend";
-import type { KeptRun, RunCommands } from "./commands/run-commands.svelte";
+import type { KeptRun } from "./commands/autosave";
+import type { RunCommands } from "./commands/run-commands.svelte";
+import type { StopId } from "./commands/run-history.svelte";
 import type { SelectionState } from "./commands/selection-state.svelte";
 import type { LinkView } from "./storage/share-link-query";
 import type { Refusal, SimulatorSession, Status } from "./commands/simulator-session.svelte";
@@ -133,9 +135,9 @@ export class LabView {
     return this.#commands.previousRun;
   }
 
-  /** True if the user has acted in the run, or has written its script. Not reactive. */
-  get hasOwnWork(): boolean {
-    return this.#commands.hasOwnWork;
+  /** The stops of the current branch that a presentation leaves out. */
+  get droppedStops(): readonly StopId[] {
+    return this.#commands.history.droppedStops(this.#playback.branch);
   }
 
   /** Null until a run is open. */

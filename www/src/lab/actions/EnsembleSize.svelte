@@ -14,7 +14,7 @@
     lab: LabView;
     actions: ActionController;
     /** Starts a new ensemble. Without it, clients can only be added. */
-    onresize: ((size: FreePlaySize) => void) | undefined;
+    onresize: ((size: FreePlaySize) => Promise<void>) | undefined;
   };
   let { lab, actions, onresize }: Props = $props();
 
@@ -33,9 +33,8 @@
 
   /** A client joins the run. The servers are configured before they start, so they need a new one. */
   function change(kind: Kind, by: 1 | -1): void {
-    if (kind === "clients" && by === 1) return actions.addClient();
-    actions.noteRestart();
-    onresize?.({ ...counts, [kind]: counts[kind] + by });
+    if (kind === "clients" && by === 1) void actions.addClient();
+    else if (onresize) void actions.resize(kind, by, onresize);
   }
 
   /** It must contain the button's visible words, in their order. */

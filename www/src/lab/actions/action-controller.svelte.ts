@@ -3,7 +3,8 @@ import { tick } from "svelte";
 
 import type { Host, Sid } from "../../engine/types";
 import type { LabWith } from "../../engine/model/api";
-import { homeOrder } from "../../engine/model/setups/free-play";
+import { type FreePlaySize, homeOrder } from "../../engine/model/setups/free-play";
+import { SERVERS_MAX } from "../../engine/model/setups/presets";
 import { COLOR_PATH } from "../../engine/model/picture/value-colors";
 import { isUp, scriptHost, serverHost } from "../../engine/model/hosts";
 import type { Picture, Selection } from "../../engine/model/picture/picture";
@@ -28,7 +29,7 @@ import {
 const hostsOf = (sids: readonly Sid[]): ReadonlySet<Host> => new Set(sids.map(serverHost));
 
 export class ActionController implements CommandTarget {
-  readonly #lab: LabWith<"player" | "edits">;
+  readonly #lab: LabWith<"player" | "edits" | "opener">;
   readonly #page: Page;
   #pending = $state.raw<PendingAction | null>(null);
   #form = $state.raw<Form | null>(null);
@@ -39,8 +40,10 @@ export class ActionController implements CommandTarget {
   #running: { picks: number } | null = null;
   /** The edit count at which a run of another size has just replaced the user's work. */
   #restartEdit = $state<number | null>(null);
+  /** The last change of the ensemble's size that the user has asked for. */
+  #sizeChange: Promise<void> = Promise.resolve();
 
-  constructor(lab: LabWith<"player" | "edits">, page: Page) {
+  constructor(lab: LabWith<"player" | "edits" | "opener">, page: Page) {
     this.#lab = lab;
     this.#page = page;
   }
@@ -78,12 +81,6 @@ export class ActionController implements CommandTarget {
   /** True from a change of the ensemble's size until the next action, if the user had a run. */
   get hasRestarted(): boolean {
     return this.#restartEdit === this.#lab.editCount && this.#lab.previousRun !== null;
-  }
-
-  /** Call it before a run of another size is opened. A run without actions is not worth a notice. */
-  noteRestart(): void {
-    const { canUndo, canRedo, editCount } = this.#lab;
-    this.#restartEdit = canUndo || canRedo || this.hasRestarted ? editCount + 1 : null;
   }
 
   /** Runs a keyboard shortcut. `letters` enables the single-key shortcuts. */
@@ -241,16 +238,48 @@ export class ActionController implements CommandTarget {
   }
 
   /** Connects a new client, first to a running server that has the fewest. */
-  addClient(): void {
-    const { picture } = this.#lab;
-    if (!picture) return;
+  /** Has `open` start a run with one server or client more or less. */
+  resize(
+    kind: keyof FreePlaySize,
+    by: 1 | -1,
+    open: (size: FreePlaySize) => Promise<void>,
+  ): Promise<void> {
+    return this.#changeSize(async ({ servers, clients }) => {
+      const size = { servers: servers.length, clients: Math.max(1, clients.length) };
+      size[kind] += by;
+      if (size[kind] < 1 || size.servers > SERVERS_MAX) return;
+
+      // A run without actions is not worth a notice.
+      const { canUndo, canRedo, editCount } = this.#lab;
+      this.#restartEdit = canUndo || canRedo || this.hasRestarted ? editCount + 1 : null;
+      await open(size);
+    });
+  }
+
+  addClient(): Promise<void> {
+    return this.#changeSize((picture) => this.#connectClient(picture));
+  }
+
+  /** A click counts from the result of the clicks before it, which may not be on screen yet. */
+  #changeSize(change: (picture: Picture) => Promise<void>): Promise<void> {
+    const changeInTurn = async (): Promise<void> => {
+      await this.#lab.opener.settled();
+      if (this.#lab.picture) await change(this.#lab.picture);
+    };
+    this.#sizeChange = this.#sizeChange.then(changeInTurn, changeInTurn);
+    return this.#sizeChange;
+  }
+
+  #connectClient(picture: Picture): Promise<void> {
     const { servers, clients } = picture;
     const load = (sid: Sid): number => clients.filter(({ server }) => server === sid).length;
     const sids = servers.map(({ sid }) => sid);
     const [first] = homeOrder(sids)
       .filter((sid) => servers.some((server) => server.sid === sid && isUp(server)))
       .sort((a, b) => load(a) - load(b));
-    void this.run({ lines: [lastingConnectLine(newClientName(clients), startingAt(first, sids))] });
+    return this.run({
+      lines: [lastingConnectLine(newClientName(clients), startingAt(first, sids))],
+    });
   }
 
   healAll(): void {

@@ -2,16 +2,15 @@
 <script lang="ts">
   import { onDestroy } from "svelte";
 
-  import type { LabView } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
   import { download, fileName } from "../../ui/download";
   import Icon from "../../ui/Icon.svelte";
   import StopList from "../transcript/StopList.svelte";
-  import { ownStops } from "../transcript/stops";
+  import { dropPositions, droppedPositions, ownStops } from "../transcript/stops";
   import { exportGif } from "./export-gif.svelte";
 
-  type Props = { lab: LabView; title: string; dropped: readonly number[] };
-  let { lab, title, dropped = $bindable() }: Props = $props();
+  let { lab, title }: { lab: LabWith<"edits">; title: string } = $props();
 
   const LINES_MAX = 60;
 
@@ -20,7 +19,8 @@
   let error = $state("");
 
   const stops = $derived(lab.recording ? ownStops(lab.recording.record, lab.seenPosition) : []);
-  const count = $derived(stops.filter(({ position }) => !dropped.includes(position)).length);
+  const dropped = $derived(droppedPositions(lab, stops));
+  const count = $derived(stops.length - dropped.length);
 
   async function save(): Promise<void> {
     const { signal } = (task = new AbortController());
@@ -55,7 +55,12 @@
   {/if}
 </div>
 {#if error}<p class="text-danger" role="alert">{error}</p>{/if}
-<div inert={task !== null}><StopList {stops} bind:dropped /></div>
+<div inert={task !== null}>
+  <StopList
+    {stops}
+    bind:dropped={() => dropped, (positions) => dropPositions(lab, stops, positions)}
+  />
+</div>
 
 <style>
   .flex-row {

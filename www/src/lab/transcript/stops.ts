@@ -1,4 +1,5 @@
 // The stops of a run that has no screens: the lines of its transcript, and its end.
+import type { LabView, LabWith } from "../../engine/model/api";
 import { COLOR_PATH } from "../../engine/model/picture/value-colors";
 import type { BranchRecord } from "../../engine/model/record/branch-record";
 import type { Line } from "../../engine/model/record/lines";
@@ -44,6 +45,27 @@ export function firstOwnAction(record: BranchRecord, to: number, ...setUp: strin
 
 export const ownStops = (record: BranchRecord, to: number): Stop[] =>
   stopsBetween(record, firstOwnAction(record, to), to);
+
+/** Returns the positions of the stops that the user has dropped. A line may have grown since. */
+export function droppedPositions({ droppedStops }: LabView, stops: readonly Stop[]): number[] {
+  const isDropped = ({ position, line }: Stop): boolean =>
+    droppedStops.some((dropped) =>
+      line ? dropped.since === line.since : dropped.since === null && dropped.position === position,
+    );
+  return stops.filter(isDropped).map(({ position }) => position);
+}
+
+/** Drops the stops of the current branch that are at these positions, and keeps its others. */
+export function dropPositions(
+  lab: LabWith<"edits">,
+  stops: readonly Stop[],
+  positions: readonly number[],
+): void {
+  const dropped = stops.filter(({ position }) => positions.includes(position));
+  lab.edits.dropStops(
+    dropped.map(({ position, line }) => ({ position, since: line?.since ?? null })),
+  );
+}
 
 /** `dropped` has positions. At least one stop remains. */
 export function keptStops(stops: readonly Stop[], dropped: readonly number[] = []): Stop[] {

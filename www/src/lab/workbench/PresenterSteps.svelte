@@ -9,10 +9,16 @@
   import type { MenuEntry } from "../../ui/menu";
   import { stepForward } from "../actions/playback-commands";
   import StopList from "../transcript/StopList.svelte";
-  import { firstOwnAction, keptStops, ownStops, type Stop } from "../transcript/stops";
-  import type { Workspace } from "./workspace.svelte";
+  import {
+    dropPositions,
+    droppedPositions,
+    firstOwnAction,
+    keptStops,
+    ownStops,
+    type Stop,
+  } from "../transcript/stops";
 
-  let { lab, workspace }: { lab: LabWith<"player" | "select">; workspace: Workspace } = $props();
+  let { lab }: { lab: LabWith<"player" | "edits" | "select"> } = $props();
 
   let isReady = $state(false);
   let isChoosing = $state(false);
@@ -26,7 +32,8 @@
     const hasActions = record && firstOwnAction(record, lab.seenPosition) > 0;
     return hasActions ? ownStops(record, lab.seenPosition) : [];
   });
-  const stops = $derived(keptStops(all, workspace.droppedStops));
+  const dropped = $derived(droppedPositions(lab, all));
+  const stops = $derived(keptStops(all, dropped));
   const index = $derived(stops.findLastIndex(({ position }) => position <= lab.position));
   const label = $derived(t("stops.place", { place: `${index + 1}/${stops.length}` }));
   const items: MenuEntry[] = $derived([
@@ -85,6 +92,9 @@
 {/if}
 {#if isChoosing}
   <Dialog title={t("stops.title")} onclose={() => (isChoosing = false)}>
-    <StopList stops={all} bind:dropped={workspace.droppedStops} />
+    <StopList
+      stops={all}
+      bind:dropped={() => dropped, (positions) => dropPositions(lab, all, positions)}
+    />
   </Dialog>
 {/if}

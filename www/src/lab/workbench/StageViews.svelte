@@ -53,7 +53,7 @@
     /** Replaces the narration, and with it the highlight of the hosts that it names. */
     customCaption?: Snippet | undefined;
     /** Starts free play with another number of hosts. */
-    onresize?: ((size: FreePlaySize) => void) | undefined;
+    onresize?: ((size: FreePlaySize) => Promise<void>) | undefined;
     /** Whether the caption suggests what to try next. */
     suggests?: boolean;
     /** The inspector, if it opens beside the stage. */

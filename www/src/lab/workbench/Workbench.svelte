@@ -127,7 +127,6 @@
       actions?.cancel();
       whatIf.close();
       workspace.viewpoint = null;
-      workspace.droppedStops = [];
       // A run that opens at a violation starts with the diagram, which shows the cause.
       if (lab.picture?.broken.length) workspace.showDiagram("arrows");
     });
@@ -265,7 +264,7 @@
       </Lazy>
     </div>
     {#if workspace.presenting && visible && hasTranscript && !lab.replay}
-      <LazyComponent load={() => import("./PresenterSteps.svelte")} {lab} {workspace} />
+      <LazyComponent load={() => import("./PresenterSteps.svelte")} {lab} />
     {/if}
     {#if workspace.presenting}
       <button class="button quiet exit" onclick={() => workspace.togglePresentation()}>

@@ -31,8 +31,6 @@ export class Workspace {
   arrangement = $state<Arrangement | null>(null);
   dialog = $state<DialogName | null>(null);
   presenting = $state(false);
-  /** The positions at which the open run does not stop when it is presented. */
-  droppedStops = $state.raw<readonly number[]>([]);
   /** What the text of a scenario names at the current step. */
   spotlight = $state.raw<Spotlight | null>(null);
   /** The view to which a scenario gives the room of the band. */

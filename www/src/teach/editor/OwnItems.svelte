@@ -5,7 +5,7 @@
   import { parseLinkQuery } from "../../engine/model/storage/share-link-query";
   import { shorten } from "../../engine/model/shorten";
   import { spareCore } from "../../engine/model/reruns/spare-simulator";
-  import { storedRun } from "../../engine/model/storage/restore-after-reload.svelte";
+  import { storedRun } from "../../engine/model/storage/stored-runs";
   import { readChosenText } from "../../lab/editor/detect-format";
   import { sweepIn, withSweep } from "../../lab/what-if/sweep-query";
   import { storyMinutes } from "../playlist/estimate-duration";
@@ -14,7 +14,7 @@
 
   let { onadd, onbuild }: { onadd: (item: Item) => void; onbuild: () => void } = $props();
 
-  const labRun = storedRun();
+  const labRun = storedRun()?.link ?? null;
 
   let pasted = $state("");
   let error = $state("");

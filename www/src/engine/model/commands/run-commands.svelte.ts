@@ -1,53 +1,25 @@
 // The commands that change the run: opening, actions, undo, redo and switching branches.
 //
 // They run one at a time, and each starts at the cursor that the previous one left.
-import type { BranchLabel } from "../record/branches";
 import type { Cursor } from "../record/cursor";
-import {
-  EMPTY_HISTORY,
-  type HistoryEntry,
-  type HistoryState,
-  UndoStack,
-} from "./undo-stack.svelte";
-import { reach, runUntilQuiet } from "../playback/seek-and-step";
+import { Autosave, type KeptRun, type ViewState } from "./autosave";
+import { EMPTY_HISTORY, type HistoryEntry, RunHistory, type StopId } from "./run-history.svelte";
+import { runUntilQuiet } from "../playback/seek-and-step";
 import type { Narrates } from "../picture/picture";
 import type { Playback } from "../playback/playback.svelte";
 import { AHEAD_US, CHUNK_STEPS } from "../playback/playback-speed";
-import type {
-  Action,
-  OpenExercise,
-  BranchingRun,
-  OtherRunRequest,
-  RunSource,
-} from "../record/branching-run";
+import type { Action, BranchingRun, OtherRunRequest, RunSource } from "../record/branching-run";
 import type { SelectionState } from "./selection-state.svelte";
 import type { LinkView } from "../storage/share-link-query";
 import type { Refusal, SimulatorSession } from "./simulator-session.svelte";
 
-/** The state of a run that its link does not contain. It can be stored as JSON. */
-export type ViewState = {
-  cursor: Cursor;
-  labels: BranchLabel[];
-  history: HistoryState;
-  /** What the caption describes. */
-  narrates?: Narrates;
-  source?: string | null;
-  title?: string | null;
-  /** The exercise, once it has been answered. The link then holds only its solution. */
-  answered?: OpenExercise;
-};
-
-/** A run with everything that the user has made in it. Release 0.6.0 kept only the link. */
-export type KeptRun = { link: string; view?: ViewState | undefined };
-
 export class RunCommands {
-  readonly history = new UndoStack();
+  readonly history = new RunHistory(() => this.#session.run.branches);
+  readonly autosave = new Autosave(() => this.viewState());
   /** The number of opened runs, actions, undos and redos. */
   editCount = $state(0);
   runCount = $state(0);
   previousRun = $state.raw<KeptRun | null>(null);
-  /** True if the user has acted in the run, or has written its script. */
-  hasOwnWork = false;
   /** The script that the run was opened from. */
   source = $state.raw<string | null>(null);
   title = $state.raw<string | null>(null);
@@ -72,19 +44,12 @@ export class RunCommands {
     this.#selection = selection;
   }
 
-  /** The last action on the branch that is shown. */
   get nextUndo(): HistoryEntry | null {
-    const { branch } = this.#playback;
-    const isShown = ({ after }: HistoryEntry): boolean =>
-      after.branch === branch ||
-      this.#session.run.branches.shared(branch, after.branch) >= after.position;
-    return this.history.state.done.findLast(isShown) ?? null;
+    return this.history.lastAction(this.#playback.branch);
   }
 
-  /** The action that was last undone, if that has led to the branch that is shown. */
   get nextRedo(): HistoryEntry | null {
-    const entry = this.history.state.undone.at(-1);
-    return entry?.before.branch === this.#playback.branch ? entry : null;
+    return this.history.lastUndone(this.#playback.branch);
   }
 
   open(source: RunSource, actions: readonly string[] = []): Promise<boolean> {
@@ -99,6 +64,7 @@ export class RunCommands {
         const opened = await run.open(source, (preview) => {
           playback.placeholder = { preview, previous: playback.picture };
         });
+        this.autosave.forgetRun();
         if (previous !== null) this.previousRun = previous;
         if (!("answered" in source)) {
           this.source = "played" in source ? source.played : null;
@@ -121,16 +87,40 @@ export class RunCommands {
   /** Sets the script that the user wrote for the open run, which makes the run worth keeping. */
   setSource(script: string | null): void {
     this.source = script;
-    this.#isModified = true;
-    this.hasOwnWork = true;
+    this.#noteWork();
+  }
+
+  setTitle(title: string | null): void {
+    this.title = title;
+    this.autosave.save();
+  }
+
+  nameBranch(id: number, name: string): void {
+    this.#session.run.branches.rename(id, name);
+    this.#session.invalidate();
+    this.#noteWork();
+  }
+
+  dropStops(stops: readonly StopId[]): void {
+    this.history.dropStops(this.#playback.branch, stops);
+    this.#noteWork();
+  }
+
+  /** Saves the run with a link that opens at the cursor, and has all steps that the user has seen. */
+  saveWithNewLink(): Promise<boolean> {
+    const exportLink = (run: BranchingRun): Promise<void> =>
+      this.autosave.exportLink(run, this.#playback.cursor);
+    return this.#enqueue(exportLink, () => this.#session.problem);
   }
 
   viewState(): ViewState {
     const { branches, exercise } = this.#session.run;
+    const { cursor } = this.#playback;
     return {
-      cursor: this.#playback.cursor,
+      cursor,
+      seen: branches.seen(cursor.branch).position,
       labels: branches.labels(),
-      history: this.history.state,
+      history: this.history.state(cursor.branch),
       narrates: this.#playback.narrates,
       source: this.source,
       title: this.title,
@@ -139,28 +129,32 @@ export class RunCommands {
   }
 
   /** Restores the state that the open link does not contain. */
-  restore({ cursor, labels, history, narrates, source = null }: ViewState): Promise<boolean> {
+  restore(view: ViewState): Promise<boolean> {
+    const { cursor, seen = 0, labels, history, narrates, source = null } = view;
     this.source = source;
     const playback = this.#playback;
     return this.#enqueue(async (run) => {
-      if (!run.branches.has(cursor.branch) || !(await run.load(cursor.branch))) return;
+      const { branch } = cursor;
+      if (!run.branches.has(branch) || !(await run.load(branch))) return;
       await run.restoreLabels(labels);
-      await run.loadDetails([...history.done, ...history.undone].map(({ line }) => line));
-      this.history.state = history;
-      this.hasOwnWork = history.done.length > 0;
-      const linked = Math.min(cursor.position, run.branches.length(cursor.branch));
-      playback.move({ branch: cursor.branch, position: linked, fraction: 0 });
+      this.history.restore(history);
+      await run.loadDetails([...this.history.actions, ...history.undone].map(({ line }) => line));
+
       // The user may have played beyond the end of the link, which the scheduler repeats.
-      await reach(playback, cursor.position);
-      const position = Math.min(cursor.position, (playback.record?.length ?? 1) - 1);
-      await simulateAhead(run, { ...cursor, position });
-      playback.move({ ...cursor, position });
+      const end = await run.reach(branch, Math.max(seen, cursor.position));
+      run.branches.see(branch, { position: end, fraction: 0 });
+      const restored = { ...cursor, position: Math.min(cursor.position, end) };
+      await this.#prepareToShow(run, restored);
+      playback.move(restored);
       if (narrates) playback.narrate(narrates);
     });
   }
 
   act(action: Action): Promise<boolean> {
-    return this.#enqueue((run) => this.#perform(run, action));
+    return this.#enqueue(async (run) => {
+      await this.#perform(run, action);
+      this.#noteWork();
+    });
   }
 
   /** A single command, so that other commands cannot run between its actions. */
@@ -181,10 +175,13 @@ export class RunCommands {
       if (!entry) return;
       let { before } = entry;
       await run.load(before.branch);
-      // An action at the end of a branch did not fork it, so the branch without it is new.
-      if (before.branch === entry.after.branch)
-        before = await run.forkUnchanged(before, entry.line);
-      this.history.undo(entry, before);
+      // An action at the end of a branch did not fork it, so the run without it needs a branch.
+      if (before.branch === entry.after.branch && before.position < entry.after.position) {
+        before = await run.branchWithout(before, entry.line);
+      }
+      this.history.undo(entry, this.#playback.branch, before);
+      this.#noteWork();
+      await this.#prepareToShow(run, before);
       this.editCount += 1;
       this.#lastCursors[this.#playback.branch] = undefined;
       this.#playback.moveWithin(before, entry.at_us);
@@ -197,6 +194,8 @@ export class RunCommands {
       if (!entry) return;
       await run.load(entry.after.branch);
       this.history.redo(entry);
+      this.#noteWork();
+      await this.#prepareToShow(run, entry.after);
       this.editCount += 1;
       this.#lastCursors[this.#playback.branch] = undefined;
       this.#playback.move(entry.after);
@@ -213,7 +212,9 @@ export class RunCommands {
       const shared = from.position < fork.position ? from : fork;
       const last = this.#lastCursors[id] ?? run.branches.seen(id);
       const { position, fraction } = atFork ? shared : last;
-      playback.move({ branch: id, position, fraction });
+      const cursor = { branch: id, position, fraction };
+      await this.#prepareToShow(run, cursor);
+      playback.move(cursor);
     });
   }
 
@@ -231,12 +232,19 @@ export class RunCommands {
       const end = other.cursor;
       await run.load(end.branch);
       run.branches.rename(end.branch, name);
-      this.#lastCursors[playback.branch] = playback.cursor;
-      await simulateAhead(run, end);
+      const before = playback.cursor;
+      this.#lastCursors[before.branch] = before;
+      // The new branch has repeated the later actions, so Undo takes it back as a whole.
+      if (run.branches.shared(before.branch, end.branch) < end.position) {
+        const at_us = playback.timeMap?.time(before) ?? 0;
+        this.history.push({ line: "", at_us, before, after: end });
+      }
+      this.#noteWork();
+      await this.#prepareToShow(run, end);
       playback.move(end);
     });
     if (!succeeded || (link !== null && !(await this.open({ zlab: link })))) return false;
-    if (link !== null) this.title = name;
+    if (link !== null) this.setTitle(name);
     playback.narrate("situation");
     return true;
   }
@@ -264,10 +272,9 @@ export class RunCommands {
     else run.branches.relabel(after.branch, { step: line });
     this.#lastCursors[before.branch] = undefined;
     this.#isModified = true;
-    this.hasOwnWork = true;
     this.history.push({ line, at_us: at_us ?? 0, before, after });
     this.editCount += 1;
-    await simulateAhead(run, after);
+    await this.#prepareToShow(run, after);
     playback.move(after);
     this.afterAction = after;
     playback.linger();
@@ -284,10 +291,9 @@ export class RunCommands {
   ): Promise<void> {
     const playback = this.#playback;
     this.#isModified = "zlab" in source && !run.exercise;
-    this.hasOwnWork = false;
     playback.isLesson = "prepared" in source || ("played" in source && source.from > 0);
     this.#session.isOpen = true;
-    this.history.state = EMPTY_HISTORY;
+    this.history.restore(EMPTY_HISTORY);
     this.#lastCursors = {};
     const selected = this.#selection.current;
     this.#selection.reset();
@@ -296,7 +302,7 @@ export class RunCommands {
     let cursor = start;
     try {
       for (const line of actions) cursor = await run.act(cursor, { line });
-      await simulateAhead(run, cursor);
+      await this.#prepareToShow(run, cursor);
     } finally {
       this.#session.invalidate();
       playback.placeholder = null;
@@ -305,6 +311,24 @@ export class RunCommands {
       this.runCount += 1;
       playback.linger(true);
     }
+  }
+
+  /** Every command calls this with the cursor at which it ends, before it moves there. */
+  async #prepareToShow(run: BranchingRun, cursor: Cursor): Promise<void> {
+    const { branch, position } = cursor;
+    run.branches.see(branch, cursor);
+    await run.discardUnseenExcept(branch);
+    await this.autosave.exportLink(run, cursor);
+
+    // The messages at the cursor need their arrival times.
+    const at_us = run.branches.record(branch)?.frame(position)?.at_us ?? 0;
+    await run.extend(branch, at_us + 2 * AHEAD_US, CHUNK_STEPS);
+  }
+
+  #noteWork(): void {
+    this.#isModified = true;
+    this.autosave.noteWork();
+    this.autosave.save();
   }
 
   /** Returns the open run, unless it is unmodified and would replace another. */
@@ -323,8 +347,8 @@ export class RunCommands {
     const previous = this.#queue;
     const result = this.#playback.during(async () => {
       if (previous) await previous;
-      const succeeded = await this.#session.request(command);
-      if (succeeded) this.#session.problem = notice();
+      const succeeded = await this.autosave.during(() => this.#session.request(command));
+      if (succeeded) this.#session.problem = notice() ?? this.autosave.problem;
       return succeeded;
     });
     const queued = result.finally(() => {
@@ -333,10 +357,4 @@ export class RunCommands {
     this.#queue = queued;
     return queued;
   }
-}
-
-/** Simulates beyond a cursor before it is shown, so that its messages have arrival times. */
-async function simulateAhead(run: BranchingRun, { branch, position }: Cursor): Promise<void> {
-  const at_us = run.branches.record(branch)?.frame(position)?.at_us ?? 0;
-  await run.extend(branch, at_us + 2 * AHEAD_US, CHUNK_STEPS);
 }

@@ -2,15 +2,13 @@
 import type { Action, OtherRunRequest } from "../record/branching-run";
 import type { LabState, RunBackend } from "./run-backend";
 import type { RunCommands } from "./run-commands.svelte";
-import type { SimulatorSession } from "./simulator-session.svelte";
+import type { StopId } from "./run-history.svelte";
 
 export class RunEdits {
-  readonly #session: SimulatorSession;
   readonly #commands: RunCommands;
   readonly #backend: RunBackend;
 
   constructor(state: LabState, backend: RunBackend) {
-    this.#session = state.session;
     this.#commands = state.commands;
     this.#backend = backend;
   }
@@ -47,8 +45,12 @@ export class RunEdits {
   }
 
   nameBranch(id: number, name: string): void {
-    this.#session.run.branches.rename(id, name.trim());
-    this.#session.invalidate();
+    this.#commands.nameBranch(id, name.trim());
+  }
+
+  /** Sets the stops of the current branch that a presentation leaves out. */
+  dropStops(stops: readonly StopId[]): void {
+    this.#commands.dropStops(stops);
   }
 
   /** Repeats the run with a change, and shows the end of the result under a name. */

@@ -5,7 +5,8 @@ import type { Frame } from "../../types";
 import type { Outline } from "../record/outline";
 import type { Playback } from "../playback/playback.svelte";
 import type { LabState } from "./run-backend";
-import type { KeptRun, RunCommands, ViewState } from "./run-commands.svelte";
+import type { KeptRun, SaveRun, ViewState } from "./autosave";
+import type { RunCommands } from "./run-commands.svelte";
 import { reach, seekPosition } from "../playback/seek-and-step";
 import type { SelectionState } from "./selection-state.svelte";
 import { parseLinkQuery } from "../storage/share-link-query";
@@ -16,7 +17,7 @@ export class RunOpener {
   readonly #playback: Playback;
   readonly #selection: SelectionState;
   readonly #commands: RunCommands;
-  #pendingOpenings = 0;
+  readonly #openings = new Set<Promise<unknown>>();
   #endWait = (): void => undefined;
 
   constructor(state: LabState) {
@@ -113,13 +114,23 @@ export class RunOpener {
     open: () => Promise<T>,
     picture = untrack(() => (this.#playback.standIn ?? this.#playback).picture),
   ): Promise<T> {
-    this.#pendingOpenings += 1;
     this.#playback.standIn = { picture };
+    const opening = this.#commands.autosave.during(open);
+    this.#openings.add(opening);
     try {
-      return await open();
+      return await opening;
     } finally {
-      this.#pendingOpenings -= 1;
-      if (this.#pendingOpenings === 0) this.#playback.standIn = null;
+      this.#openings.delete(opening);
+      if (this.#openings.size === 0) this.#playback.standIn = null;
+    }
+  }
+
+  /** Resolves when the picture shows the result of every opening and command so far. */
+  async settled(): Promise<void> {
+    await this.#commands.idle();
+    while (this.#openings.size > 0) {
+      await Promise.allSettled(this.#openings);
+      await this.#commands.idle();
     }
   }
 
@@ -154,8 +165,24 @@ export class RunOpener {
     this.#commands.previousRun ??= run;
   }
 
+  /** Passes the open run to `save`, now and whenever it has changed. */
+  async startSaving(save: SaveRun): Promise<void> {
+    this.#commands.autosave.start(save);
+    await this.saveWithNewLink();
+  }
+
+  /** Saves the cursor, which playback moves without a change to the run. */
+  saveCursor(): void {
+    this.#commands.autosave.save();
+  }
+
+  /** Like `saveCursor`, for a reader that takes only the link. It needs the simulator. */
+  async saveWithNewLink(): Promise<void> {
+    if (this.#session.isOpen) await this.#commands.saveWithNewLink();
+  }
+
   setTitle(title: string): void {
-    this.#commands.title = title;
+    this.#commands.setTitle(title);
   }
 
   /** Sets the script that the user wrote for the open run. */
@@ -168,10 +195,9 @@ export class RunOpener {
     return this.#commands.open(...request);
   }
 
-  /** A link does not say where its script ends, but the undo stack has the user's own actions. */
+  /** A link does not say where its script ends, but the history has the user's own actions. */
   #beforeUserActions(): number {
-    const { done, undone } = this.#commands.history.state;
-    const appended = [...done, ...undone].filter(({ after }) => after.branch === 0);
+    const appended = this.#commands.history.actions.filter(({ after }) => after.branch === 0);
     const positions = appended.map(({ before }) => before.position);
     return Math.min(this.#session.run.branches.length(0), ...positions);
   }
@@ -183,7 +209,7 @@ export class RunOpener {
     if (!opened && problem) this.#session.problem = { ...problem, kind: "link" };
     if (!opened) return false;
     const query = parseLinkQuery(link);
-    this.#commands.title = view?.title ?? query.title ?? this.#commands.title;
+    this.#commands.setTitle(view?.title ?? query.title ?? this.#commands.title);
     this.#commands.linkView = query.view;
     // The stored positions are meaningless if the trace has changed.
     if (view && problem?.kind !== "trace" && problem?.kind !== "rerun")

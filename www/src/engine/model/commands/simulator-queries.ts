@@ -25,9 +25,10 @@ import type { OtherRunRequest, SweepChoice } from "../record/branching-run";
 import type { Position } from "../record/cursor";
 import type { Playback } from "../playback/playback.svelte";
 import type { LabState } from "./run-backend";
-import type { RunCommands, ViewState } from "./run-commands.svelte";
+import type { ViewState } from "./autosave";
+import type { RunCommands } from "./run-commands.svelte";
 import type { SimulatorSession } from "./simulator-session.svelte";
-import type { HistoryEntry } from "./undo-stack.svelte";
+import type { HistoryEntry } from "./run-history.svelte";
 
 /** The formats that are text. */
 export type ExportFormat = Exclude<AnyExportFormat, "recording">;
@@ -114,7 +115,7 @@ export class SimulatorQueries {
     return this.#session.query(async (run) => (await run.describe([line]))[0] ?? null, null);
   }
 
-  /** Returns an action on the undo stack as data. */
+  /** Returns an action of the history as data. */
   detailsOf({ line }: HistoryEntry): ActionDetails | null {
     return this.#session.run.branches.detailsOf(line);
   }

@@ -39,7 +39,7 @@ export class Branches {
   readonly #loaded = new Map<number, { record: BranchRecord; seen: Place }>();
   /** The parts of the labels that the simulator does not report. */
   readonly #labels = new Map<number, Partial<BranchLabel>>();
-  /** Labels and the undo stack store only lines. This is what the simulator has said about them. */
+  /** Labels and the history store only lines. This is what the simulator has said about them. */
   readonly #details = new Map<string, ActionDetails>();
   /** The number of branches that came with a link. They count as seen to their ends. */
   #linked = 0;
@@ -115,7 +115,7 @@ export class Branches {
     if (loaded.seen.position >= position) loaded.seen = { position, fraction: 0 };
   }
 
-  /** Returns a line of a label or of the undo stack as data, unless it is invalid. */
+  /** Returns a line of a label or of the history as data, unless it is invalid. */
   detailsOf(line: string): ActionDetails | null {
     return this.#details.get(line) ?? null;
   }
@@ -135,6 +135,13 @@ export class Branches {
     const details = this.detailsOf(step);
     const message = (details && this.record(branch)?.messageNamedBy(details, position)) ?? null;
     this.relabel(branch, { step, message, undone: null });
+  }
+
+  /** The branch that Undo has made for an action at a position, unless the user has acted on it. */
+  undoBranch({ branch, position }: Position, undone: string): number | undefined {
+    return [...this.#labels.keys()].find(
+      (id) => this.#labels.get(id)?.undone === undone && this.shared(id, branch) === position,
+    );
   }
 
   rename(branch: number, name: string): void {

@@ -51,6 +51,8 @@ export type Action = { line: string } | { step: string };
 const REQUESTS_AHEAD_MAX = 8;
 /** About how many steps of a busy run an abridged response covers. */
 const STEPS_PER_RESPONSE = 1_000;
+/** A step that changes nothing, and that the scheduler never takes. */
+const EMPTY_STEP = "wait 0s";
 /** The requests that change the simulator's state. */
 const MUTATING: readonly Request["do"][] = [
   "open",
@@ -235,6 +237,16 @@ export class BranchingRun {
     });
   }
 
+  /** Extends a branch to a position. Returns that position, or the last one if the branch ends. */
+  async reach(branch: number, position: number): Promise<number> {
+    const missing = (): number => position + 1 - (this.#branches.record(branch)?.length ?? 1);
+    while (missing() > 0) {
+      const steps = Math.min(missing(), CHUNK_STEPS);
+      if (!(await this.extend(branch, Number.MAX_SAFE_INTEGER, steps))) break;
+    }
+    return position - Math.max(0, missing());
+  }
+
   /** Marks a branch as finished. Returns true if that adds a stop. */
   #finish(branch: number, record: BranchRecord): boolean {
     this.#finished.add(branch);
@@ -304,13 +316,25 @@ export class BranchingRun {
     });
   }
 
+  /** Returns the place of an action, on a branch that has only scheduled steps from there. */
+  async branchWithout(place: Cursor, undone: string): Promise<Cursor> {
+    const branch =
+      this.#branches.undoBranch(place, undone) ??
+      (await this.serialize(() => this.#forkAt(place, { step: "", undone })));
+    await this.load(branch);
+    return { branch, position: place.position, fraction: 0 };
+  }
+
   /**
-   * Continues from a cursor with scheduled steps only. That forks if an action was recorded later.
+   * Discards the steps that were simulated ahead on the other branches. Each export would otherwise
+   * have to hide them, and to simulate them again.
    */
-  forkUnchanged(place: Cursor, undone: string | null): Promise<Cursor> {
+  discardUnseenExcept(shown: number): Promise<void> {
     return this.serialize(async () => {
-      await this.#seek(place.branch, place.position);
-      return this.#continueFrom(place, { step: "", undone });
+      for (const branch of this.#withUnseenSteps()) {
+        if (branch !== shown)
+          await this.#discardAfter(branch, this.#branches.seen(branch).position);
+      }
     });
   }
 
@@ -437,7 +461,7 @@ export class BranchingRun {
   /** Makes the simulator discard the unseen steps of all branches. The records keep them. */
   async #hideUnseen(): Promise<{ branch: number; steps: number }[]> {
     const hidden = [];
-    for (const branch of this.#branches.loaded) {
+    for (const branch of this.#withUnseenSteps()) {
       // The cursor may move during the export.
       const { position } = this.#branches.seen(branch);
       const steps = this.#branches.length(branch) - position;
@@ -446,6 +470,18 @@ export class BranchingRun {
       if (this.#branches.length(branch) === position) hidden.push({ branch, steps });
     }
     return hidden;
+  }
+
+  /** The branches that were simulated beyond what the user has seen and an author has prepared. */
+  #withUnseenSteps(): number[] {
+    return this.#branches.loaded.filter((branch) => {
+      const { position } = this.#branches.seen(branch);
+      return position < this.#branches.length(branch) && !this.#isPreparedAfter(branch, position);
+    });
+  }
+
+  #isPreparedAfter(branch: number, position: number): boolean {
+    return branch === 0 && position < this.preparedSteps;
   }
 
   /** Repeats the discarded steps. The scheduler picks the same ones. */
@@ -505,6 +541,20 @@ export class BranchingRun {
     return { branch, position: place.position, fraction: 0 };
   }
 
+  /** Begins a branch without the action that is recorded at a place, and returns its id. */
+  async #forkAt(place: Cursor, label: Partial<BranchLabel>): Promise<number> {
+    await this.#seek(place.branch, place.position);
+    const { branch } = await this.#continueFrom(place, label);
+    if (branch !== place.branch) return branch;
+
+    // The scheduler has no other step to take, as in a Paxos run at rest.
+    await this.#seek(place.branch, place.position);
+    const done = await this.request({ do: "act", line: EMPTY_STEP });
+    await this.#append(done.frames, null);
+    if (done.view.branch !== place.branch) this.#branches.relabel(done.view.branch, label);
+    return done.view.branch;
+  }
+
   /** Takes the next step, however late it is due. Returns null if nothing is scheduled. */
   async #next(): Promise<Done | null> {
     try {
@@ -521,7 +571,7 @@ export class BranchingRun {
   }
 
   async #discardAfter(branch: number, position: number, record = true): Promise<void> {
-    const isKept = branch === 0 && position < this.preparedSteps;
+    const isKept = this.#isPreparedAfter(branch, position);
     if (isKept || position >= this.#branches.length(branch)) return this.#seek(branch, position);
     try {
       await this.request({ do: "seek", branch, position, forget: true });
