@@ -58,6 +58,24 @@ describe("Undo", () => {
     expect(tab.lab.lanes).toHaveLength(3);
   });
 
+  test("and Redo keep the actions of every branch in a run that reopens as a prepared one", async () => {
+    const tab = await LabTab.open();
+    const { edits, opener, queries } = tab.lab;
+    await tab.act("crash 3");
+    await edits.undo();
+    await tab.act(PINK, LIME);
+    await edits.switchBranch(0);
+    const view = queries.viewState();
+    await opener.openPrepared(defined(await queries.exportAs("zlab")).text, Infinity);
+    await opener.restoreView(view);
+
+    await edits.undo();
+    await edits.switchBranch(1, { atFork: true });
+    await edits.switchBranch(0);
+    await edits.switchBranch(1);
+    expect(await played(tab)).toEqual(["pink", "lime"]);
+  });
+
   test("removes an action from a run in which nothing else is scheduled", async () => {
     const tab = await LabTab.open();
     await tab.lab.opener.open(paxosSetup({ preset: "quiet" }).script);

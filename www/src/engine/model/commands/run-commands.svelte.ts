@@ -138,6 +138,8 @@ export class RunCommands {
       if (!run.branches.has(branch) || !(await run.load(branch))) return;
       await run.restoreLabels(labels);
       this.history.restore(history);
+      // A prepared run counts as unseen, but the steps of an action must never be discarded.
+      for (const { after } of this.history.actions) run.branches.see(after.branch, after);
       await run.loadDetails([...this.history.actions, ...history.undone].map(({ line }) => line));
 
       // The user may have played beyond the end of the link, which the scheduler repeats.

@@ -36,7 +36,8 @@ type Described = { line: string; details: ActionDetails };
 
 export class Branches {
   #views: BranchView[] = [];
-  readonly #loaded = new Map<number, { record: BranchRecord; seen: Place }>();
+  readonly #loaded = new Map<number, BranchRecord>();
+  readonly #seen = new Map<number, Place>();
   /** The parts of the labels that the simulator does not report. */
   readonly #labels = new Map<number, Partial<BranchLabel>>();
   /** Labels and the history store only lines. This is what the simulator has said about them. */
@@ -59,7 +60,7 @@ export class Branches {
   }
 
   record(branch: number): BranchRecord | undefined {
-    return this.#loaded.get(branch)?.record;
+    return this.#loaded.get(branch);
   }
 
   /** The number of steps that the simulator has of a branch. */
@@ -76,7 +77,7 @@ export class Branches {
     const record = new BranchRecord();
     record.append(frames);
     this.#linked = isLink ? this.#views.length : 0;
-    this.#loaded.set(branch, { record, seen: this.#initiallySeen(branch) });
+    this.#addRecord(branch, record);
     return record;
   }
 
@@ -85,34 +86,32 @@ export class Branches {
     const existing = this.record(branch);
     if (existing) return existing;
     let best: { from: BranchRecord; shared: number } | null = null;
-    for (const [other, { record }] of this.#loaded) {
+    for (const [other, record] of this.#loaded) {
       const shared = Math.min(this.shared(branch, other), record.length - 1);
       if (shared > (best?.shared ?? -1)) best = { from: record, shared };
     }
     if (best === null) return null;
     const record = best.from.fork(best.shared);
-    this.#loaded.set(branch, { record, seen: this.#initiallySeen(branch) });
+    this.#addRecord(branch, record);
     return record;
   }
 
   /** The furthest place that the user has seen on a branch. */
   seen(branch: number): Place {
-    return this.#loaded.get(branch)?.seen ?? this.#initiallySeen(branch);
+    return this.#seen.get(branch) ?? this.#initiallySeen(branch);
   }
 
   see(branch: number, { position, fraction }: Place): void {
-    const loaded = this.#loaded.get(branch);
-    if (loaded && (position - loaded.seen.position || fraction - loaded.seen.fraction) > 0) {
-      loaded.seen = { position, fraction };
+    const seen = this.seen(branch);
+    if (this.has(branch) && (position - seen.position || fraction - seen.fraction) > 0) {
+      this.#seen.set(branch, { position, fraction });
     }
   }
 
   /** Discards the recorded steps of a branch after a position. */
   truncate(branch: number, position: number): void {
-    const loaded = this.#loaded.get(branch);
-    if (!loaded) return;
-    loaded.record.truncate(position);
-    if (loaded.seen.position >= position) loaded.seen = { position, fraction: 0 };
+    this.record(branch)?.truncate(position);
+    if (this.seen(branch).position >= position) this.#seen.set(branch, { position, fraction: 0 });
   }
 
   /** Returns a line of a label or of the history as data, unless it is invalid. */
@@ -252,6 +251,12 @@ export class Branches {
       ? id
       : this.loaded.find((other) => this.shared(id, other) >= at);
     return sharing === undefined ? undefined : this.record(sharing);
+  }
+
+  /** From now on the branch can grow, but not what the user has seen of it. */
+  #addRecord(branch: number, record: BranchRecord): void {
+    this.#loaded.set(branch, record);
+    this.#seen.set(branch, this.seen(branch));
   }
 
   #initiallySeen(branch: number): Place {
