@@ -5,7 +5,6 @@ import type { Cursor } from "../record/cursor";
 import { Autosave, type KeptRun, type ViewState } from "./autosave";
 import { EMPTY_HISTORY, type HistoryEntry, RunHistory, type StopId } from "./run-history.svelte";
 import { runUntilQuiet } from "../playback/seek-and-step";
-import type { Narrates } from "../picture/picture";
 import type { Playback } from "../playback/playback.svelte";
 import { AHEAD_US, CHUNK_STEPS } from "../playback/playback-speed";
 import type { Action, BranchingRun, OtherRunRequest, RunSource } from "../record/branching-run";
