@@ -11,6 +11,7 @@ import { longRun } from "./long";
 import { playback } from "./playback";
 import { search } from "./search";
 import { type Row, table } from "./table";
+import { undos } from "./undos";
 import { everyMoment, everyValue, storyEnding } from "./what-if";
 
 const rows: Row[] = [];
@@ -30,6 +31,7 @@ const MEASURES = {
   storyEnding,
   idle,
   longRun,
+  undos,
   liveLatency,
   logReader,
   search,

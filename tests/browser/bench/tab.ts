@@ -36,6 +36,11 @@ export async function newTab(host?: FileServer) {
           requestAnimationFrame(() => setTimeout(done));
         }),
     );
+  async function renderers(): Promise<{ id: number; cpuTime: number }[]> {
+    const session = await browser.newBrowserCDPSession();
+    const { processInfo } = await session.send("SystemInfo.getProcessInfo");
+    return processInfo.filter(({ type }) => type === "renderer");
+  }
 
   return {
     page,
@@ -53,15 +58,15 @@ export async function newTab(host?: FileServer) {
       return 1000 * ((await metric("TaskDuration")) - before);
     },
 
+    /** The CPU time in milliseconds that the page and its workers have used so far. */
+    async processCpuMs(): Promise<number> {
+      return 1000 * (await renderers()).reduce((sum, { cpuTime }) => sum + cpuTime, 0);
+    },
+
     /** The anonymous resident memory of the renderer process in bytes. Linux only. */
     async resident(): Promise<number> {
-      const { processInfo } = await (
-        await browser.newBrowserCDPSession()
-      ).send("SystemInfo.getProcessInfo");
       const states = await Promise.all(
-        processInfo
-          .filter(({ type }) => type === "renderer")
-          .map(({ id }) => readFile(`/proc/${id}/status`, "utf8").catch(() => "")),
+        (await renderers()).map(({ id }) => readFile(`/proc/${id}/status`, "utf8").catch(() => "")),
       );
       return (
         1024 * Math.max(...states.map((state) => Number(/RssAnon:\s*(\d+)/.exec(state)?.[1] ?? 0)))
