@@ -7,7 +7,9 @@ import { Gradebook } from "../../src/teach/marking/gradebook";
 import { formatMarking, restoreMarking } from "../../src/teach/marking/marking-file";
 import { readSubmissions } from "../../src/teach/marking/read-submissions";
 import { loadReassignments } from "../../src/teach/marking/reassignments";
+import { convertReleasedVerdicts } from "../../src/teach/marking/released-verdicts";
 import { markMember, resultOf } from "../../src/teach/marking/student-results";
+import { Verdicts } from "../../src/teach/marking/verdicts";
 import { encodeHandIn, type HandIn } from "../../src/teach/playlist/hand-in-code";
 import { idOf, type Item, type Playlist } from "../../src/teach/playlist/playlist-format";
 import type { Question, VariantSolver } from "../../src/teach/playlist/variant-solver";
@@ -31,7 +33,10 @@ const FAKE_SOLVER: Solver = {
   variantsOf: async ({ items }) =>
     items.map((item) => {
       if (item.is !== "problem") return { version: "", questions: [], isOpen: true };
-      const question = { isCorrect: (choice: string) => choice === item.id } as Question;
+      const question = {
+        isCorrect: (choice: string) => choice === item.id,
+        label: (choice: string) => choice,
+      } as Question;
       return { version: item.id, questions: [question] };
     }),
 };
@@ -72,10 +77,16 @@ export async function markPage(rows: readonly Row[], solver = FAKE_SOLVER) {
   const ledger = ledgerOf(rows, loadReassignments(), assignments.map(versionIds));
   const gradebook = new Gradebook(...assignment.map(({ playlist }) => playlist));
 
+  const members = membersOf(ledger, versionIds(assignment));
+  convertReleasedVerdicts(gradebook.versions, members);
+  const verdicts = new Verdicts(gradebook.versions, members);
+
   const results = [];
-  for (const member of membersOf(ledger, versionIds(assignment)))
-    results.push(resultOf(await markMember(member, assignment, solver), gradebook));
+  for (const member of members) {
+    const marked = await markMember(member, assignment, solver);
+    results.push(resultOf(marked, gradebook, verdicts.on(member)));
+  }
   const totals = Object.fromEntries(results.map(({ member, total }) => [member.id, total]));
   const save = (): string => formatMarking(assignments, ledger);
-  return { assignments, assignment, ledger, gradebook, results, totals, save };
+  return { assignments, assignment, ledger, gradebook, verdicts, results, totals, save };
 }

@@ -19,7 +19,7 @@ export function reportOfText(
   const members = membersOf(ledgerOf(rowsOf(text, file)), [idOf(playlist)]);
   const results = members.map((member) => {
     const marked = member.code && markStudent(member.code, variants);
-    return resultOf({ member, marked, others: [] }, new Gradebook(playlist));
+    return resultOf({ member, marked, others: [] }, new Gradebook(playlist), undefined);
   });
   return reportOf(results);
 }

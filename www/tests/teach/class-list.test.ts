@@ -3,9 +3,7 @@ import { beforeEach, describe, expect, test } from "vitest";
 
 import { classListsOf, formatClassList } from "../../src/teach/marking/class-list-csv";
 import { appendRows, type Row, rowsOf } from "../../src/teach/marking/find-codes-in-rows";
-import { Gradebook } from "../../src/teach/marking/gradebook";
 import { withDistinctNames } from "../../src/teach/marking/same-file-name";
-import { evidenceOf } from "../../src/teach/marking/student-results";
 import { describeDefects } from "../../src/teach/marking/table-defects";
 import { rememberAssigned } from "../../src/teach/playlist/drafts";
 import { xlsxOf, xlsxOfTable, zipOf } from "../support/archives";
@@ -111,17 +109,25 @@ describe.each([
     const sheet = await addFile("grades.csv", [heading, ...LINES].join("\n"));
     const rows = [...sheet, ...(await addFile("a.zip", zip))];
 
-    const { results, ledger } = await markPage(rows);
+    const { results, ledger, verdicts } = await markPage(rows);
     expect(results.map(({ member, total }) => `${member.id} ${member.name} ${total}`)).toEqual([
       "2023000@x.org 李明 1",
       "2023001@x.org 李明 2",
       "2023002@x.org 王芳 null",
     ]);
     expect(ledger.entries[0]?.status).toBe("heading");
-    for (const { member } of results)
-      new Gradebook(HOMEWORK).accept(member.keys, evidenceOf(member));
+    for (const { member } of results) verdicts.rule(member, "accepted");
     const [head, first] = (await withTotals(rows)).split("\n");
     expect([head, first]).toEqual([`${heading},${heading.split(",")[4]}`, `${LINES[0]},1`]);
+  });
+
+  test("has a total for each student number, because it lists ids of other kinds", async () => {
+    const lines = ["Ada", "Bob"].map((name, at) => {
+      const code = codeFor(HOMEWORK, `2023100${at}`, { solved: "a", name });
+      return `${word}${71 + at},${name},${name}@x.org,-,,"5,00",${code}`;
+    });
+    const { results } = await markPage(rowsOf([`${heading},Text`, ...lines].join("\n")));
+    expect(results).toMatchObject(Array(2).fill({ total: 1, needsCheck: false }));
   });
 
   test("can have the codes as online text", async () => {
@@ -140,11 +146,11 @@ describe("a doubtful mark", () => {
   test("is in no download until it is accepted, and a later submission asks again", async () => {
     const text = `Id,Answer\n1001,\n1002,${ada}`;
     const rows = await addFile("list.csv", text);
-    const { results } = await markPage(rows);
+    const { results, verdicts } = await markPage(rows);
     const { member } = defined(results.find(({ total }) => total === 2));
     expect(totalsOf(await withTotals(rows))).toEqual(["HW", "", ""]);
 
-    new Gradebook(HOMEWORK).accept(member.keys, evidenceOf(member));
+    verdicts.rule(member, "accepted");
     expect(totalsOf(await withTotals(rows))).toEqual(["HW", "", "2"]);
     const later = await addFile("list.csv", `${text}\n1003,${ada}`);
     expect(totalsOf(await withTotals(later))).toEqual(["HW", "", "", ""]);
@@ -163,13 +169,36 @@ describe("a doubtful mark", () => {
     expect(describeDefects(rows)).toEqual([expect.stringContaining("rounded")]);
   });
 
+  test.each([
+    ["email addresses", "Email", "a@x.org b@x.org c@x.org", "2301 2302 2303", []],
+    ["user names", "Username", "ada bob eve", "2301 2302 2303", []],
+    ["an LMS's numbers", "ID", "7711 7712 7713", "2301 2302 2303", []],
+    ["emails, of which one is typed", "Email", "a@x.org b@x.org c@x.org", "a@x.org 2302 2303", []],
+    ["numbers, with one mistyped", "Id", "2301 2302 2303", "2301 2302 23", ["Eve"]],
+    [
+      "emails, with a number typed twice",
+      "Email",
+      "a@x.org b@x.org c@x.org",
+      "1 2 2",
+      ["Bob", "Eve"],
+    ],
+  ])("is only one whose id is wrong, in a list of %s", async (_, column, listed, typed, names) => {
+    const lines = ["Ada", "Bob", "Eve"].map((name, at) => {
+      const code = codeFor(HOMEWORK, defined(typed.split(" ")[at]), { solved: "a", name });
+      return `${listed.split(" ")[at]},${name},${code}`;
+    });
+    const { results } = await markPage(rowsOf([`${column},Name,Text`, ...lines].join("\n")));
+    const doubtful = results.filter(({ needsCheck }) => needsCheck);
+    expect(doubtful.map(({ member }) => member.name)).toEqual(names);
+  });
+
   test("does not come from a roster with two students in one row", async () => {
     const roster = await addFile(
       "roster.csv",
-      "Student id,Name,Student id,Name\n1001,Ada,1002,Bob",
+      "Student id,Name,Student id,Name\n1001,Ada,1003,Eve\n1002,Bob,1004,Dan",
     );
     const { ledger, results } = await markPage([...rowsOf(ada), ...roster]);
-    expect(results.map(({ member, total }) => [member.id, total])).toEqual([["1001", 2]]);
+    expect(results).toMatchObject([{ member: { id: "1001", name: "" }, total: 2, remarks: [] }]);
     expect(classListsOf(ledger, results)).toEqual([]);
     expect(describeDefects(roster)).toEqual([expect.stringContaining("side by side")]);
   });

@@ -63,7 +63,7 @@ function expectOwnMark(plan: Plan, pupils: readonly Pupil[], pupil: Pupil, membe
   const mark = markOf(member.code);
   if (mark === own) {
     const hasOtherId = pupil.code !== null && pupil.code.student !== normalizeId(pupil.id);
-    if (hasOtherId) expect(member.needsCheck, `${pupil.id} has a remark`).toBe(true);
+    if (hasOtherId) expect(member.doubts, `${pupil.id} has a remark`).not.toEqual([]);
     return;
   }
 
@@ -71,7 +71,7 @@ function expectOwnMark(plan: Plan, pupils: readonly Pupil[], pupil: Pupil, membe
   const isExcused =
     isIndistinct(plan, pupils, pupil) || (mark === null && seemsCopied(pupils, pupil));
   expect(isExcused, `${pupil.id} has ${mark} instead of ${own}`).toBe(true);
-  expect(member.needsCheck, `${pupil.id} has a remark`).toBe(true);
+  expect(member.doubts, `${pupil.id} has a remark`).not.toEqual([]);
 }
 
 test(

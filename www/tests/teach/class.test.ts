@@ -8,8 +8,7 @@ import { type Member, membersOf } from "../../src/teach/marking/class-members";
 import { type Row, rowsOf } from "../../src/teach/marking/find-codes-in-rows";
 import { readSubmissions } from "../../src/teach/marking/read-submissions";
 import { loadReassignments, NO_STUDENT, reassign } from "../../src/teach/marking/reassignments";
-import { resultOf } from "../../src/teach/marking/student-results";
-import { Gradebook } from "../../src/teach/marking/gradebook";
+import type { Submission } from "../../src/teach/marking/submissions";
 import { encodeHandIn } from "../../src/teach/playlist/hand-in-code";
 import { xlsxOfTable, zipOf } from "../support/archives";
 import { defined } from "../support/defined";
@@ -35,8 +34,8 @@ const classOf = (rows: readonly Row[]): Member[] =>
 
 /** Each student as `id|name|work`, with `!` if the teacher is asked to check. */
 const summary = (rows: readonly Row[]): string[] =>
-  classOf(rows).map(({ id, name, code, needsCheck }) => {
-    return `${id}|${name}|${code?.answers[0]?.choices[0] ?? ""}${needsCheck ? "!" : ""}`;
+  classOf(rows).map(({ id, name, code, doubts }) => {
+    return `${id}|${name}|${code?.answers[0]?.choices[0] ?? ""}${doubts.length > 0 ? "!" : ""}`;
   });
 
 const read = async (...files: File[]): Promise<Row[]> => (await readSubmissions(files)).rows;
@@ -303,11 +302,11 @@ describe("several sources", () => {
 
 describe("the teacher's decision", () => {
   /** Gives a student's first code to another student, both counted from 0, or to none. */
-  function move(rows: readonly Row[], from: number, to: number | null): string {
+  function move(rows: readonly Row[], from: number, to: number | null): Submission {
     const members = classOf(rows);
-    const { key } = defined(members[from]?.submissions.find(({ code }) => code));
-    reassign(key, to === null ? NO_STUDENT : defined(members[to]?.keys[0]));
-    return key;
+    const submission = defined(members[from]?.submissions.find(({ code }) => code));
+    reassign(submission, to === null ? NO_STUDENT : defined(members[to]?.keys[0]));
+    return submission;
   }
 
   test("swaps two codes back, and can be undone", () => {
@@ -335,20 +334,5 @@ describe("the teacher's decision", () => {
     expect(summary(rows)).toHaveLength(3);
     move(rows, 2, 0);
     expect(summary(rows)).toEqual(["s1001|Ada Lovelace|a", "s1002|Bob Stone|"]);
-  });
-
-  test("overrides a total, which stays when a class list is added", async () => {
-    const gradebook = new Gradebook({ use: "assignment", title: "", items: [] });
-    const totals = (rows: readonly Row[]) =>
-      classOf(rows).map(
-        (member) => resultOf({ member, marked: null, others: [] }, gradebook).total,
-      );
-    const archive = await moodle({ "Bob Stone_72": BOB });
-    gradebook.setOverride(defined(classOf(archive)[0]).keys, 0);
-
-    const rows = [...rowsOf(LIST), ...archive];
-    expect(totals(rows)).toEqual([null, 0]);
-    gradebook.setOverride(defined(classOf(rows)[1]).keys, undefined);
-    expect([totals(rows), totals(archive)]).toEqual([[null, null], [null]]);
   });
 });

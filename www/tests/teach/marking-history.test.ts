@@ -120,10 +120,10 @@ describe("of two attempts", () => {
     const rows = rowsOf(`${FIRST}\n${SECOND}`);
     const { member, needsCheck, remarks } = defined((await markPage(rows)).results[0]);
     expect([needsCheck, remarks]).toEqual([true, [expect.stringContaining("do not show which")]]);
-    for (const [at, { key }] of member.submissions.entries()) {
-      reassign(key, defined(member.keys[0]));
+    for (const [at, submission] of member.submissions.entries()) {
+      reassign(submission, defined(member.keys[0]));
       expect((await markPage(rows)).results).toMatchObject([{ total: 2 - at, needsCheck: false }]);
-      reassign(key, null);
+      reassign(submission, null);
     }
   });
 });
@@ -132,9 +132,9 @@ describe("a saved marking", () => {
   const ROWS = rowsOf(`Id,Code\n1001,${FIRST}\n1002,\n1003,`);
 
   async function setTotals(totals: Record<string, number | undefined>): Promise<string> {
-    const { gradebook, results, save } = await markPage(ROWS);
+    const { verdicts, results, save } = await markPage(ROWS);
     for (const { member } of results)
-      if (member.id in totals) gradebook.setOverride(member.keys, totals[member.id]);
+      if (member.id in totals) verdicts.rule(member, totals[member.id] ?? null);
     return save();
   }
 
@@ -159,7 +159,7 @@ describe("a saved marking", () => {
     const file = await setTotals({});
     const { markings, errors, rows } = await readSubmissions([
       new File([file.slice(0, -9)], "a.json"),
-      new File([file.replace('"version":1', '"version":2')], "b.json"),
+      new File([file.replace('"version":2', '"version":3')], "b.json"),
       new File([await zipOf({ "1002/a.json": file })], "c.zip"),
     ]);
     expect(markings).toEqual([]);

@@ -14,6 +14,7 @@
   import { membersOf } from "./class-members";
   import { Gradebook } from "./gradebook";
   import ClassResults from "./ClassResults.svelte";
+  import { convertReleasedVerdicts } from "./released-verdicts";
   import { type MarkedMember, markMember } from "./student-results";
   import { saveSolutions } from "./solution-cache";
 
@@ -60,6 +61,7 @@
       if (!isCurrent()) return;
       done = marked.length;
     }
+    convertReleasedVerdicts(gradebook.versions, members);
     finished = { marked, gradebook, ledger };
     saveSolutions(solver.solutions);
   }

@@ -17,6 +17,7 @@
   import StudentDialog from "./StudentDialog.svelte";
   import { type MarkedMember, numbersOf, type Result, resultOf } from "./student-results";
   import type { Gradebook, Score, ScoredStudent } from "./gradebook";
+  import { Verdicts } from "./verdicts";
   import WrittenAnswers from "./WrittenAnswers.svelte";
 
   type Props = {
@@ -42,7 +43,9 @@
 
   let editedKey = $state<string>();
 
-  const results = $derived(marked.map((one) => resultOf(one, gradebook)));
+  const members = $derived(marked.map(({ member }) => member));
+  const verdicts = $derived(new Verdicts(gradebook.versions, members));
+  const results = $derived(marked.map((one) => resultOf(one, gradebook, verdicts.on(one.member))));
   const students = $derived(results.flatMap(({ scored }) => scored ?? []));
   const withTotal = $derived(results.filter(({ scored, total }) => scored || total !== null));
   const indexes = $derived(reportedItems(students));
@@ -209,9 +212,9 @@
 {#if edited}
   <StudentDialog
     result={edited}
-    members={results.map(({ member }) => member)}
+    {members}
     max={maximums.at(-1)}
-    {gradebook}
+    {verdicts}
     onclose={() => (editedKey = undefined)}
   />
 {/if}

@@ -6,21 +6,21 @@
   import { isOtherAttempt, labelOf, type Member } from "./class-members";
   import { NO_STUDENT, reassign } from "./reassignments";
   import { locateRow } from "./row-statuses";
-  import { evidenceOf, type Result } from "./student-results";
+  import type { Result } from "./student-results";
   import type { Submission } from "./submissions";
-  import type { Gradebook } from "./gradebook";
+  import type { Verdicts } from "./verdicts";
 
   type Props = {
     result: Result;
     members: readonly Member[];
     /** The points that the assignment is worth. */
     max: number | undefined;
-    gradebook: Gradebook;
+    verdicts: Verdicts;
     onclose: () => void;
   };
-  let { result, members, max, gradebook, onclose }: Props = $props();
+  let { result, members, max, verdicts, onclose }: Props = $props();
 
-  const { member, scored, override, remarks, needsCheck } = $derived(result);
+  const { member, scored, remarks, needsCheck } = $derived(result);
   const submissions = $derived(
     member.submissions.filter(
       ({ status, row }) =>
@@ -30,17 +30,25 @@
 
   /** Saving waits for the button, because the arrow keys pass through other students. */
   const owners = $state<Record<string, string>>({});
-  let total = $derived(override);
+  /** A total that no longer applies is offered again, so that saving confirms it. */
+  const earlierTotal = $derived.by(() => {
+    const ruling = verdicts.on(member)?.ruling;
+    return typeof ruling === "number" ? ruling : undefined;
+  });
+  let total = $derived(earlierTotal);
 
   function onsubmit(event: SubmitEvent): void {
     event.preventDefault();
-    gradebook.setOverride(member.keys, total);
-    for (const [key, owner] of Object.entries(owners)) reassign(key, owner || null);
+    if (total !== undefined || earlierTotal !== undefined) verdicts.rule(member, total ?? null);
+    for (const submission of submissions) {
+      const owner = owners[submission.key];
+      if (owner !== undefined) reassign(submission, owner || null);
+    }
     onclose();
   }
 
   function accept(): void {
-    gradebook.accept(member.keys, evidenceOf(member));
+    verdicts.rule(member, "accepted");
     onclose();
   }
 

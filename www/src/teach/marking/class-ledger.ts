@@ -4,11 +4,13 @@ import { hasCodes, rosterOf, type Student } from "./class-roster";
 import type { Person, Source } from "./class-sources";
 import { creditCodes } from "./credit-codes";
 import type { Row } from "./find-codes-in-rows";
-import { idKey } from "./names-and-ids";
+import { idKey, nameKey } from "./names-and-ids";
 import { NO_STUDENT, type Reassignments } from "./reassignments";
 import { PROBLEMS, type Status } from "./row-statuses";
+import type { Named } from "./student-from-label";
 import { collectSubmissions, keysOfPeople, type Submission } from "./submissions";
 import { isHeading } from "./table-columns";
+import { findWrongIds } from "./typed-ids";
 
 export type Entry = { row: Row; status: Status; submissions: Submission[] };
 
@@ -24,6 +26,10 @@ export type Ledger = {
   hasClassList: boolean;
 };
 
+/** Unlike an id alone, this key differs between two classes with roll numbers. */
+const namedKeysOf = ({ id, name }: Named): string[] =>
+  id && name ? [`id ${idKey(id)} ${nameKey(name)}`] : [];
+
 /** A key that several students have, such as a name, identifies none of them. */
 function keysOfStudents(
   students: readonly Student[],
@@ -33,10 +39,17 @@ function keysOfStudents(
   const keys = new Map(
     students.map((student) => [
       student,
-      new Set(student.people.flatMap((person) => people.get(person) ?? [])),
+      new Set([
+        ...student.people.flatMap(namedKeysOf),
+        ...student.people.flatMap((person) => people.get(person) ?? []),
+      ]),
     ]),
   );
-  for (const { sender, senderKey } of submissions) if (sender) keys.get(sender)?.add(senderKey);
+  for (const { sender, senderKey, claim, isVerified } of submissions) {
+    if (!sender) continue;
+    const typed = claim && !isVerified ? namedKeysOf(claim) : [];
+    for (const key of [senderKey, ...typed]) keys.get(sender)?.add(key);
+  }
   // Release 1ab33d82 took Moodle's identifier for the student's id, except in English.
   for (const [student, own] of keys) {
     for (const { identifier } of student.people) if (identifier) own.add(`id ${idKey(identifier)}`);
@@ -63,7 +76,7 @@ function applyReassignments(
     [...students].flatMap(([student, keys]) => keys.map((key) => [key, student] as const)),
   );
   for (const submission of submissions) {
-    const key = reassignments.get(submission.key);
+    const key = reassignments.get(submission.key) ?? reassignments.get(submission.releasedKey);
     const owner = key === NO_STUDENT ? null : byKey.get(key ?? "");
     // The chosen student may be in a file that has been removed.
     if (owner === undefined) continue;
@@ -117,6 +130,7 @@ export function ledgerOf(
   const students = keysOfStudents(all, people, submissions);
 
   applyReassignments(submissions, students, reassignments);
+  for (const submission of findWrongIds(submissions, all)) submission.hasWrongId = true;
   creditCodes(submissions, (student) => students.get(student)?.[0] ?? "", assignments);
   markSupplements(submissions, new Set(all.filter(({ doubtful }) => doubtful.length > 0)));
 

@@ -14,7 +14,7 @@ import { handInOf, type Submission } from "./submissions";
 
 export type Member = {
   student: Student;
-  /** The first key is unique in the class. The teacher's decisions are stored under all of them. */
+  /** Each key is unique on the page. The teacher's decisions refer to the student by these. */
   keys: readonly string[];
   /** The listed id. Without one, it is the id in the student's code, unless that is in doubt. */
   id: string;
@@ -24,11 +24,11 @@ export type Member = {
   /** What the student has sent, has been given, or may have sent. */
   submissions: Submission[];
   remarks: string[];
-  /** True if a remark asks for the teacher's judgment. */
-  needsCheck: boolean;
+  /** What the teacher is asked to judge, in words that depend on no language and no row's place. */
+  doubts: string[];
 };
 
-type Remark = { text: string; needsCheck: boolean };
+type Remark = { text: string; doubt: string | null };
 
 export const labelOf = ({ id, name }: { id: string; name: string }): string =>
   `${id} ${name}`.trim();
@@ -37,8 +37,8 @@ export const labelOf = ({ id, name }: { id: string; name: string }): string =>
 export const isOtherAttempt = ({ status }: Submission): boolean =>
   status === "earlier" || status === "undated" || status === "unused";
 
-const warning = (text: string): Remark => ({ text, needsCheck: true });
-const note = (text: string): Remark => ({ text, needsCheck: false });
+const warning = (doubt: string, text: string): Remark => ({ text, doubt });
+const note = (text: string): Remark => ({ text, doubt: null });
 
 /** Leaves out other assignments' codes, and the exports that have only those. */
 function submissionsFor({ submissions }: Ledger, versions: readonly string[]): Submission[] {
@@ -56,7 +56,7 @@ function submissionsFor({ submissions }: Ledger, versions: readonly string[]): S
 }
 
 function remarksOn(student: Student, one: Submission): Remark[] {
-  const { status, owner, claim, related } = one;
+  const { status, owner, claim, related, digest } = one;
   const row = describeRow(one.row);
   if (one.isReassigned && owner !== student) {
     if (one.sender !== student) return [];
@@ -72,6 +72,7 @@ function remarksOn(student: Student, one: Submission): Remark[] {
   if (!isCounted(one))
     return [
       warning(
+        `${status} ${digest}`,
         t("mark.absence", { status: t(`rows.${status}`), about: explainStatus(status, related) }),
       ),
     ];
@@ -79,12 +80,16 @@ function remarksOn(student: Student, one: Submission): Remark[] {
   const remarks: Remark[] = [];
   if (one.isReassigned) remarks.push(note(t("mark.movedHere", { row })));
   else if (claim && disagrees(one))
-    remarks.push(warning(t("mark.mismatch", { row, student: labelOf(claim) })));
+    remarks.push(
+      warning(`mismatch ${digest}`, t("mark.mismatch", { row, student: labelOf(claim) })),
+    );
   if (related.length > 0) {
     const text = t(status === "shared" ? "mark.shared" : "mark.copied", {
       rows: describeRows(related),
     });
-    remarks.push({ text, needsCheck: !one.isReassigned });
+    // Each further copy is a new doubt.
+    const copies = related.map((_, index) => warning(`copy ${index} of ${digest}`, text));
+    remarks.push(...(one.isReassigned ? [note(text)] : copies));
   }
   return remarks;
 }
@@ -102,17 +107,20 @@ function remarksOnMatching(student: Student, submissions: readonly Submission[])
   const doubtful = hasCode ? [] : undecided(student.doubtful);
 
   const remarks: Remark[] = [];
-  if (inferred.length > 0) remarks.push(warning(t("mark.inferred", { rows: inferred })));
-  if (doubtful.length > 0) remarks.push(warning(t("mark.doubtful", { rows: doubtful })));
+  if (inferred.length > 0)
+    remarks.push(warning("inferred", t("mark.inferred", { rows: inferred })));
+  if (doubtful.length > 0)
+    remarks.push(warning("doubtful", t("mark.doubtful", { rows: doubtful })));
   return remarks;
 }
+
+const shareSource = (a: Student, b: Student): boolean =>
+  a.sources.some((source) => b.sources.includes(source));
 
 /** True if the teacher has found that an unlisted student is another one under a different name. */
 function isAbsorbed(student: Student, submissions: readonly Submission[]): boolean {
   const isSameStudent = ({ owner }: Submission): boolean =>
-    owner !== null &&
-    owner !== student &&
-    !owner.sources.some((source) => student.sources.includes(source));
+    owner !== null && owner !== student && !shareSource(owner, student);
   const isListed = student.id !== "" && student.sources.some(({ is }) => is === "table");
   const sent = submissions.filter(({ status }) => status !== "attachment");
   return (
@@ -124,7 +132,7 @@ function isAbsorbed(student: Student, submissions: readonly Submission[]): boole
 
 function addRemarks(member: Member, remarks: readonly Remark[]): void {
   member.remarks = [...new Set([...member.remarks, ...remarks.map(({ text }) => text)])];
-  member.needsCheck ||= remarks.some(({ needsCheck }) => needsCheck);
+  member.doubts.push(...remarks.flatMap(({ doubt }) => doubt ?? []));
 }
 
 function memberOf(student: Student, keys: readonly string[], submissions: Submission[]): Member {
@@ -138,7 +146,7 @@ function memberOf(student: Student, keys: readonly string[], submissions: Submis
     code: joinCodes(counted.flatMap((one) => handInOf(one) ?? [])),
     submissions,
     remarks: [],
-    needsCheck: false,
+    doubts: [],
   };
 
   addRemarks(
@@ -150,7 +158,7 @@ function memberOf(student: Student, keys: readonly string[], submissions: Submis
   // The remark on another attempt has its points, and so is added after marking.
   const isOwnAttempt = (one: Submission): boolean => one.owner === student && isOtherAttempt(one);
   const isChosen = counted.some(({ isReassigned, sender }) => isReassigned && sender === student);
-  if (!isChosen && submissions.some(isOwnAttempt)) member.needsCheck = true;
+  if (!isChosen && submissions.some(isOwnAttempt)) member.doubts.push("attempts");
   return member;
 }
 
@@ -161,11 +169,12 @@ function remarksOnOtherCodes(
   ledger: Ledger,
   versions: readonly string[],
 ): Remark[] {
-  return owned.flatMap(({ code, row }) => {
+  return owned.flatMap(({ code, row, digest }) => {
     if (!code || versions.includes(assignmentOf(code))) return [];
     const isKnown = code.is === "sheet" || ledger.assignments.flat().includes(assignmentOf(code));
     if (isKnown && member.code) return [];
     return warning(
+      `elsewhere ${digest}`,
       t(isKnown ? "mark.otherTable" : "mark.unknownVersion", { row: describeRow(row) }),
     );
   });
@@ -181,8 +190,12 @@ function checkIds(members: readonly Member[]): void {
     const sameId = byId.get(idKey(id)) ?? [];
 
     if (student.id !== "") {
-      if (sameId.some((other) => other !== member && other.student.id === id))
-        addRemarks(member, [warning(t("mark.sameId"))]);
+      const others = sameId.filter((other) => other !== member && other.student.id === id);
+      // Each class's list is imported by itself, so two lists may use the same id.
+      const isInOneSource = others.some((other) => shareSource(student, other.student));
+      const text = t("mark.sameId");
+      if (others.length > 0)
+        addRemarks(member, [isInOneSource ? warning("same id", text) : note(text)]);
       continue;
     }
     const typedName = code?.name ?? "";
@@ -190,7 +203,7 @@ function checkIds(members: readonly Member[]): void {
       namesConflict(typedName, member.name) && byName.find(nameOrders(typedName)).length > 0;
     if (sameId.length > 1 || namesClassmate) {
       member.id = "";
-      addRemarks(member, [warning(t("mark.uncertainId", { id }))]);
+      addRemarks(member, [warning("uncertain id", t("mark.uncertainId", { id }))]);
     }
   }
 }
@@ -219,7 +232,7 @@ export function membersOf(ledger: Ledger, versions: readonly string[]): Member[]
     addRemarks(member, remarksOnOtherCodes(member, owned, ledger, versions));
     if (!member.code && member.remarks.length === 0) addRemarks(member, [note(t("mark.noCode"))]);
     if (ledger.hasClassList && student.sources.every(({ is }) => is !== "table"))
-      addRemarks(member, [warning(t("mark.unlisted"))]);
+      addRemarks(member, [warning("unlisted", t("mark.unlisted"))]);
     members.push(member);
   }
   checkIds(members);

@@ -13,6 +13,7 @@ import {
   namesMatch,
   wordsOf,
 } from "./names-and-ids";
+import { areTwoClasses } from "./roll-numbers";
 
 export type Student = {
   /** As the class list or the LMS spells it. Empty if no source has one. */
@@ -284,6 +285,16 @@ function rankOf(source: Source): number {
   return flaws.reduce((rank, flaw) => 2 * rank + Number(flaw), 0);
 }
 
+/** Returns the students whom a source may describe. */
+function sameClass(source: Source, { students, sources }: Roster): Student[] {
+  if (source.is !== "table") return students;
+  const otherClasses = sources.filter(
+    (other) =>
+      other !== source && other.is === "table" && areTwoClasses(other.people, source.people),
+  );
+  return students.filter((student) => !student.sources.some((one) => otherClasses.includes(one)));
+}
+
 /** The result does not depend on the order in which the files were added. */
 export function rosterOf(rows: readonly Row[]): Roster {
   const sources = findSources(rows).sort(
@@ -292,7 +303,7 @@ export function rosterOf(rows: readonly Row[]): Roster {
 
   const roster: Roster = { students: [], sources, unmatched: [] };
   for (const source of sources) {
-    const { added, unmatched } = new Matching(source, roster.students).run();
+    const { added, unmatched } = new Matching(source, sameClass(source, roster)).run();
     roster.students = [
       ...roster.students,
       ...added.map((person) => describe(newStudent(""), person, source)),

@@ -6,7 +6,7 @@ import { accountIn, isWorksheet, isWorksheetHeading } from "./moodle-worksheet";
 import { containsName, idKey, nameKey, namesConflict } from "./names-and-ids";
 import { type Named, studentFromLabel } from "./student-from-label";
 import { lmsOwnerOf } from "./student-from-path";
-import { type Columns, findColumns, isHeading } from "./table-columns";
+import { type Columns, findColumns, hasSeveralStudents, isHeading } from "./table-columns";
 import { isRounded } from "./table-defects";
 
 /** A student as one source describes them. The id or the name may be empty. */
@@ -185,6 +185,9 @@ function readSources(rows: readonly Row[], typed: KnownStudents, known: KnownStu
     const { tables, free } = splitTables(own);
     for (const table of tables) {
       const { heading } = table;
+      // The page reports such a table. As free text, each row would name a mixture of students.
+      if (heading && hasSeveralStudents(heading)) continue;
+
       const hasIdentifiers = isWorksheet(table.rows, typed);
       const columns = findColumns(heading, table.rows, known, hasIdentifiers);
       if (!columns) {

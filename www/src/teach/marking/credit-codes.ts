@@ -1,12 +1,13 @@
 // Decides which codes count for whom. Nothing that a classmate hands in displaces a student's own code.
 import { groupBy } from "../../engine/model/group-by";
-import { idsOf, type Student } from "./class-roster";
+import type { Student } from "./class-roster";
 import { assignmentOf, claimOf } from "./find-codes-in-rows";
 import { latestAttempts } from "./latest-attempt";
-import { idKey, nameKey, namesConflict, namesMatch } from "./names-and-ids";
+import { nameKey, namesConflict, namesMatch } from "./names-and-ids";
 import { areOneAttempt } from "./released-codes";
 import type { Status } from "./row-statuses";
 import { handInOf, type Submission } from "./submissions";
+import { hasOwnId } from "./typed-ids";
 
 const COUNTED: readonly Status[] = ["read", "mismatch", "shared", "reassigned"];
 
@@ -16,14 +17,6 @@ export const isCounted = ({ code, status }: Submission): boolean =>
 /** Equal codes have the same key. */
 const codeKey = ({ code }: Submission): string => JSON.stringify(code);
 
-/** True if the id in the code belongs to the student for whom it counts. */
-function hasOwnId({ owner, claim, isVerified }: Submission): boolean {
-  if (!owner || !claim) return false;
-  // `people` is empty if the student is known only from a code, whose id is then the student's.
-  if (owner.id === "" && !isVerified) return claim.id !== "" && owner.people.length === 0;
-  return idsOf(owner).includes(idKey(claim.id));
-}
-
 const hasOwnName = ({ owner, claim }: Submission): boolean =>
   namesMatch(owner?.name ?? "", claim?.name ?? "");
 
@@ -32,8 +25,7 @@ const hasOtherName = ({ owner, claim }: Submission): boolean =>
 
 /** True if the code has another id or name than the student for whom it counts. */
 export const disagrees = (submission: Submission): boolean =>
-  hasOtherName(submission) ||
-  (Boolean(submission.owner?.id && submission.claim?.id) && !hasOwnId(submission));
+  submission.hasWrongId || hasOtherName(submission);
 
 /** Returns the duplicates whose owner fits the id and name in the code. */
 function fittingSubmissions(duplicates: readonly Submission[]): Submission[] {

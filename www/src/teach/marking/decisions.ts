@@ -10,7 +10,7 @@ const TIME = "zablab.marked-at.";
 
 export const readDecision = (name: string): string | null => readStored(VALUE + name);
 
-const timeOf = (name: string): number => Number(readStored(TIME + name)) || 0;
+export const decisionTime = (name: string): number => Number(readStored(TIME + name)) || 0;
 
 function store({ name, value, time }: Decision): void {
   writeStored(VALUE + name, value);
@@ -20,7 +20,7 @@ function store({ name, value, time }: Decision): void {
 /** A change is later than the value that it replaces, even if this computer's clock is behind. */
 export function decide(name: string, value: string | null): void {
   if (value === readDecision(name)) return;
-  store({ name, value, time: Math.max(Date.now(), timeOf(name) + 1) });
+  store({ name, value, time: Math.max(Date.now(), decisionTime(name) + 1) });
 }
 
 /** Returns the decisions whose names begin with a prefix, by the rest of their names. */
@@ -36,12 +36,16 @@ export function readDecisions(prefix: string): Map<string, string> {
 /** Includes the decisions that were undone. */
 export function listDecisions(): Decision[] {
   const names = new Set([...storedNames(VALUE), ...storedNames(TIME)]);
-  return Array.from(names, (name) => ({ name, value: readDecision(name), time: timeOf(name) }));
+  return Array.from(names, (name) => ({
+    name,
+    value: readDecision(name),
+    time: decisionTime(name),
+  }));
 }
 
 /** Of two decisions with the same name, the later one stays. */
 export function mergeDecisions(decisions: readonly Decision[]): void {
   for (const decision of decisions) {
-    if (decision.time >= timeOf(decision.name)) store(decision);
+    if (decision.time >= decisionTime(decision.name)) store(decision);
   }
 }

@@ -5,6 +5,7 @@ import { roundPoints, weightOf } from "../playlist/mark-answer";
 import { idOf, isPoints, type Playlist } from "../playlist/playlist-format";
 import { decide, readDecision } from "./decisions";
 import { type Column, columnsOf } from "./item-columns";
+import { nameKey } from "./names-and-ids";
 import type { HandIn } from "../playlist/hand-in-code";
 
 export type Score = {
@@ -37,11 +38,12 @@ function stateOf(share: number): Score["state"] {
 /** What the teacher has entered for an assignment. It is stored for each of the versions. */
 export class Gradebook {
   readonly columns: readonly Column[];
-  readonly #versions: readonly string[];
+  /** The ids of the versions. */
+  readonly versions: readonly string[];
 
   constructor(...versions: Playlist[]) {
     this.columns = columnsOf(versions);
-    this.#versions = versions.map(idOf);
+    this.versions = versions.map(idOf);
   }
 
   setWeight(column: number, points: number | undefined): void {
@@ -52,25 +54,9 @@ export class Gradebook {
   award(student: ScoredStudent, column: number, points: number | undefined): void {
     const text = student.items[column]?.answer.reason ?? "";
     const weight = student.scores[column]?.of ?? 0;
-    writeNumber(this.#awardNames(student, column, text), points && points / weight);
-  }
-
-  /** The total that the teacher has set for the student with these keys. */
-  override(keys: readonly string[]): number | undefined {
-    return readNumber(this.#totalNames(keys));
-  }
-
-  setOverride(keys: readonly string[], points: number | undefined): void {
-    writeNumber(this.#totalNames(keys), points);
-  }
-
-  /** True if the teacher has accepted a student's total with this `evidence`. */
-  isAccepted(keys: readonly string[], evidence: string): boolean {
-    return this.#acceptanceNames(keys).some((name) => readDecision(name) === evidence);
-  }
-
-  accept(keys: readonly string[], evidence: string): void {
-    for (const name of this.#acceptanceNames(keys)) decide(name, evidence);
+    const { own, released } = this.#awardNames(student, column, text);
+    if (points === undefined) writeNumber([...own, ...released], undefined);
+    else writeNumber(own, points && points / weight);
   }
 
   /** `joined` has the texts of all attempts, for which a release up to 1ab33d82 stored its points. */
@@ -83,7 +69,8 @@ export class Gradebook {
       const weight =
         readNumber(this.#itemNames(column, marked.assignment)) ?? weightOf(asked, item.variant);
       const texts = [item.answer.reason].concat(joined?.answers[index]?.reason ?? []);
-      const share = readNumber(texts.flatMap((text) => this.#awardNames(marked, column, text)));
+      const awards = texts.map((text) => this.#awardNames(marked, column, text));
+      const share = readNumber(awards.flatMap(({ own, released }) => [...own, ...released]));
       items.push(item);
       scores.push(scoreItem(item, weight, share));
     }
@@ -101,18 +88,18 @@ export class Gradebook {
       .map(([version, { index }]) => `${version}.${index}`);
   }
 
-  /** The points belong to one text and the id in its code, so they follow a reassigned code. */
-  #awardNames({ assignment, student }: MarkedStudent, column: number, text: string): string[] {
+  /**
+   * The points belong to one text and the student in its code, so they follow a reassigned code.
+   * Releases up to 0.7.0 stored them without the student's name.
+   */
+  #awardNames(
+    { assignment, student, name }: MarkedStudent,
+    column: number,
+    text: string,
+  ): { own: string[]; released: string[] } {
     const answer = `${checksum(text).toString(36)}.${student}`;
-    return this.#itemNames(column, assignment).map((item) => `${item}.${answer}`);
-  }
-
-  #acceptanceNames(keys: readonly string[]): string[] {
-    return this.#versions.flatMap((version) => keys.map((key) => `${version}.accepted.${key}`));
-  }
-
-  #totalNames(keys: readonly string[]): string[] {
-    return this.#versions.flatMap((version) => keys.map((key) => `${version}.total.${key}`));
+    const released = this.#itemNames(column, assignment).map((item) => `${item}.${answer}`);
+    return { own: released.map((start) => `${start} ${nameKey(name)}`), released };
   }
 }
 

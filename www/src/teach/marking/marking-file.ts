@@ -18,7 +18,7 @@ export type SavedMarking = { assigned: Assigned; decisions: Decision[]; rows: Ro
 type SavedRow = Omit<Row, "findings"> & { findings: string[] };
 
 const FORMAT = "zablab-marking";
-const VERSION = 1;
+const VERSION = 2;
 const START = new RegExp(`^\\s*\\{\\s*"format"\\s*:\\s*"${FORMAT}"`);
 
 const StoredMarking = v.object({
@@ -51,6 +51,7 @@ export function formatMarking(assignments: readonly Assignment[], ledger: Ledger
   const names = new Set([
     ...ids.map((id) => TABLE_PREFIX + id),
     ...ledger.submissions.map(({ key }) => OWNER_PREFIX + key),
+    ...ledger.submissions.map(({ releasedKey }) => OWNER_PREFIX + releasedKey),
   ]);
   const decisions = listDecisions().filter(
     ({ name }) => names.has(name) || ids.some((id) => name.startsWith(`${id}.`)),

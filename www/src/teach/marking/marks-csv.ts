@@ -4,7 +4,7 @@ import { labelsOf, roundPoints } from "../playlist/mark-answer";
 import type { Cell } from "../../ui/csv-encoding";
 import { locateRow } from "./row-statuses";
 import type { MarkedItem, MarkedStudent } from "./student-marks";
-import { numbersOf, type Result } from "./student-results";
+import { finalTotal, numbersOf, type Result } from "./student-results";
 import type { Score } from "./gradebook";
 
 /** The indexes of the items that have marks or written answers. */
@@ -26,11 +26,8 @@ function textsOf(item: MarkedItem | undefined): string[] {
   return [given, correct, answer.reason];
 }
 
-function rowOf(
-  { member, scored, total, remarks, needsCheck }: Result,
-  indexes: readonly number[],
-  of: number | null,
-): Cell[] {
+function rowOf(result: Result, indexes: readonly number[], of: number | null): Cell[] {
+  const { member, scored, remarks } = result;
   const itemsIn = (state: Score["state"]): string =>
     numbersOf(scored?.scores ?? [], (score) => score.state === state).join("; ");
   const rows = member.submissions
@@ -40,7 +37,7 @@ function rowOf(
     )
     .map(({ row }) => row);
   return [
-    ...[member.id, member.name, needsCheck ? null : total, scored?.of ?? of],
+    ...[member.id, member.name, finalTotal(result), scored?.of ?? of],
     ...indexes.map((index) => pointsOf(scored?.scores[index])),
     ...indexes.flatMap((index) => textsOf(scored?.items[index])),
     ...[

@@ -1,20 +1,25 @@
 // Keeps the lists of two classes apart, although their files have the same name.
 import { groupBy } from "../../engine/model/group-by";
-import { findSources } from "./class-sources";
+import { findSources, type Person } from "./class-sources";
 import type { Row } from "./find-codes-in-rows";
 import { idKey, nameKey } from "./names-and-ids";
+import { areTwoClasses } from "./roll-numbers";
 
-const studentsIn = (rows: readonly Row[]): string[] =>
-  findSources(rows)
-    .flatMap(({ is, people }) => (is === "table" ? people : []))
-    .map(({ id, name }) => idKey(id) || nameKey(name));
+const studentsIn = (rows: readonly Row[]): Person[] =>
+  findSources(rows).flatMap(({ is, people }) => (is === "table" ? people : []));
+
+const keyOf = ({ id, name }: Person): string => idKey(id) || nameKey(name);
 
 function isOtherClass(earlier: readonly Row[] | undefined, added: readonly Row[]): boolean {
-  const known = new Set(earlier && studentsIn(earlier));
-  return known.size > 0 && !studentsIn(added).some((student) => known.has(student));
+  const listed = earlier ? studentsIn(earlier) : [];
+  if (listed.length === 0) return false;
+
+  const students = studentsIn(added);
+  const keys = new Set(listed.map(keyOf));
+  return !students.some((one) => keys.has(keyOf(one))) || areTwoClasses(listed, students);
 }
 
-/** Numbers each added file that would otherwise replace a table with none of its students. */
+/** Numbers each added file that would otherwise replace the table of another class. */
 export function withDistinctNames(rows: readonly Row[], added: readonly Row[]): Row[] {
   const earlier = groupBy(rows, ({ file }) => file);
   return [...groupBy(added, ({ file }) => file)].flatMap(([name, own]) => {

@@ -9,12 +9,12 @@ export const NO_ANSWER: Answer = { version: "", choices: [], reason: "" };
 export type MarkedItem = { answer: Answer; variant: Variant | null; mark: Mark };
 
 /** `student` is the id in the code, which need not be the id of the student who is credited. */
-export type MarkedStudent = Pick<HandIn, "assignment" | "student" | "release"> & {
+export type MarkedStudent = Pick<HandIn, "assignment" | "student" | "name" | "release"> & {
   items: MarkedItem[];
 };
 
 export function markStudent(
-  { assignment, student, release, answers }: HandIn,
+  { assignment, student, name, release, answers }: HandIn,
   variants: readonly (Variant | null)[],
 ): MarkedStudent {
   const items = variants.map((variant, index) => {
@@ -25,7 +25,7 @@ export function markStudent(
       mark: markOf(answer, variant),
     };
   });
-  return { assignment, student, release, items };
+  return { assignment, student, name, release, items };
 }
 
 /** The reason as the teacher sees it. */

@@ -1,5 +1,4 @@
 // Each student's total, which the teacher can override, and everything that the page remarks on it.
-import { checksum } from "../../engine/model/storage/checksum";
 import { t } from "../../i18n/t.svelte";
 import type { HandIn } from "../playlist/hand-in-code";
 import type { VariantSolver } from "../playlist/variant-solver";
@@ -11,6 +10,7 @@ import { joinCodes, wereAddedUp } from "./released-codes";
 import { describeRow } from "./row-statuses";
 import { type MarkedStudent, markStudent } from "./student-marks";
 import { handInOf, type Submission } from "./submissions";
+import { isCurrent, type Verdict } from "./verdicts";
 
 export type MarkedMember = {
   member: Member;
@@ -24,6 +24,7 @@ export type Result = {
   member: Member;
   scored: ScoredStudent | null;
   total: number | null;
+  /** The total that the teacher has set, if it still applies. */
   override: number | undefined;
   remarks: string[];
   needsCheck: boolean;
@@ -54,27 +55,41 @@ export async function markMember(
   return { member, marked: member.code && (await mark(member.code)), others };
 }
 
-export function resultOf({ member, marked, others }: MarkedMember, gradebook: Gradebook): Result {
+export function resultOf(
+  { member, marked, others }: MarkedMember,
+  gradebook: Gradebook,
+  verdict: Verdict | undefined,
+): Result {
   const scored = marked && gradebook.score(marked, joinedAttempts(member));
   const points = scored?.points ?? null;
-  const override = gradebook.override(member.keys);
   const onItems = scored ? remarksOnItems(scored) : [];
   const onAttempts = others.map((one) =>
     remarkOnAttempt(one.submission, gradebook.score(one.marked)),
   );
-
   const remarks = [...onItems, ...member.remarks, ...onAttempts];
-  if (override !== undefined)
-    remarks.unshift(points === null ? t("mark.overridden") : t("mark.overridden.from", { points }));
-  const isDoubtful = member.needsCheck && !gradebook.isAccepted(member.keys, evidenceOf(member));
-  const needsCheck = override === undefined && (isDoubtful || onItems.length > 0);
-  return { member, scored, total: override ?? points, override, remarks, needsCheck };
-}
+  const computed = { member, scored, total: points, override: undefined };
 
-/** What the teacher has seen of a student. Another submission asks for another check. */
-export function evidenceOf({ submissions }: Member): string {
-  const seen = submissions.map(({ key, status, related }) => `${key} ${status} ${related.length}`);
-  return checksum(seen.sort().join("\n")).toString(36);
+  const ruling = verdict?.ruling ?? null;
+  const applies = verdict !== undefined && isCurrent(verdict, member);
+  if (typeof ruling !== "number") {
+    const isAccepted = ruling === "accepted" && applies;
+    const isDoubtful = member.doubts.length > 0 && !isAccepted;
+    return { ...computed, remarks, needsCheck: isDoubtful || onItems.length > 0 };
+  }
+  if (!applies) {
+    const remark = t("mark.overridden.outdated", { total: ruling });
+    return { ...computed, remarks: [remark, ...remarks], needsCheck: true };
+  }
+
+  const remark = points === null ? t("mark.overridden") : t("mark.overridden.from", { points });
+  return {
+    member,
+    scored,
+    total: ruling,
+    override: ruling,
+    remarks: [remark, ...remarks],
+    needsCheck: false,
+  };
 }
 
 const isPending = ({ scores }: ScoredStudent): boolean =>

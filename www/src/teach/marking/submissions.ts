@@ -15,6 +15,10 @@ import { attemptOf } from "./table-columns";
 export type Submission = {
   /** Identifies the submission in the browser's storage, whichever other sources there are. */
   key: string;
+  /** The key in releases up to 0.7.0, which did not tell apart a sender's rows without a code. */
+  releasedKey: string;
+  /** Equal for equal codes. Without a code, it stands for the row. */
+  digest: string;
   row: Row;
   code: Code | null;
   /** The student in the code, with the id as the row spells it. */
@@ -27,6 +31,8 @@ export type Submission = {
   /** The sender, unless the teacher has reassigned the submission. */
   owner: Student | null;
   isReassigned: boolean;
+  /** True if the code has another id than the one that its owner should type. */
+  hasWrongId: boolean;
   status: Status;
   /** The other rows that explain the status, such as the original of a copy. */
   related: Row[];
@@ -66,6 +72,8 @@ function failureOf({ findings }: Row): Status {
   return "none";
 }
 
+const digestOf = (content: unknown): string => checksum(JSON.stringify(content)).toString(36);
+
 function submissionsOf(
   row: Row,
   personKey: string | undefined,
@@ -81,9 +89,11 @@ function submissionsOf(
     const spelled = typed && idCandidates(row.label).find((id) => idKey(id) === idKey(typed.id));
     const senderKey =
       personKey ?? `code ${idKey(typed?.id ?? row.label)} ${nameKey(typed?.name ?? "")}`;
-    const content = checksum(JSON.stringify(code?.code ?? row.findings)).toString(36);
+    const digest = digestOf(code?.code ?? [row.file, row.label, row.findings]);
     return {
-      key: `${content} ${senderKey}`,
+      key: `${digest} ${senderKey}`,
+      releasedKey: `${digestOf(code?.code ?? row.findings)} ${senderKey}`,
+      digest,
       row,
       code,
       claim: typed && { ...typed, id: spelled ?? typed.id },
@@ -92,6 +102,7 @@ function submissionsOf(
       sender,
       owner: sender,
       isReassigned: false,
+      hasWrongId: false,
       status: code ? "read" : failureOf(row),
       related: [],
       attempt: attemptOf(row, heading),

@@ -141,7 +141,6 @@ export function findColumns(
   known: KnownStudents,
   isWorksheet: boolean,
 ): Columns | null {
-  if (heading && hasSeveralStudents(heading)) return null;
   const columns = columnsOf(heading, rows).filter(
     (column) =>
       !isRowNumber(column) || (!OTHER_HEADING.test(column.heading) && idSupport(column, known) > 0),
