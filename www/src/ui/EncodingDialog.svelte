@@ -2,6 +2,7 @@
 <script lang="ts">
   import { t } from "../i18n/t.svelte";
   import Dialog from "./Dialog.svelte";
+  import { sampleOf } from "./encoding-sample";
 
   type Props = {
     name: string;
@@ -10,14 +11,6 @@
     onchoose: (encoding: string | null) => void;
   };
   let { name, encodings, read, onchoose }: Props = $props();
-
-  /** A character that is not ASCII, with some of its line. */
-  const EXCERPT = /.{0,12}\P{ASCII}.{0,20}/gu;
-
-  function sampleOf(text: string): string {
-    const [first, second] = text.matchAll(EXCERPT);
-    return `${first?.[0] ?? ""}\n${second?.[0] ?? ""}`.trim();
-  }
 
   const samples = $derived(
     encodings
