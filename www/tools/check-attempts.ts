@@ -13,8 +13,16 @@ const WRONG_ATTEMPTS_MIN = 2;
 const TURN_MAX_MS = 30_000;
 export const SOLVED = "solved";
 
-/** One entry of `attempts.md`. A move is a script action, `offer NAME` or `wait`. */
-export type ScriptedAttempt = { task: string; expected: string; moves: string[] };
+/**
+ * One entry of `attempts.md`. A move is a script action, `offer NAME`, `wait` or `restart`. The
+ * `recovery` follows the line `then`: it takes the advice, and solves the task.
+ */
+export type ScriptedAttempt = {
+  task: string;
+  expected: string;
+  moves: string[];
+  recovery: string[];
+};
 
 export function parseAttempts(file: string): ScriptedAttempt[] {
   return file
@@ -23,7 +31,9 @@ export function parseAttempts(file: string): ScriptedAttempt[] {
     .map((entry) => {
       const [head = "", ...lines] = entry.split("\n").map((line) => line.trim());
       const [task = "", expected = ""] = head.split(/[ :]+/);
-      return { task, expected, moves: lines.filter((line) => !/^(#|<!--|$)/.test(line)) };
+      const moves = lines.filter((line) => !/^(#|<!--|$)/.test(line));
+      const end = moves.includes("then") ? moves.indexOf("then") : moves.length;
+      return { task, expected, moves: moves.slice(0, end), recovery: moves.slice(end + 1) };
     });
 }
 
@@ -45,36 +55,70 @@ export async function withoutPlayback(
 const nameOf = (outcome: Outcome | null): string =>
   outcome === null ? "nothing" : outcome.is === SOLVED ? SOLVED : outcome.name;
 
-/** Plays an attempt, and returns the outcome after each move. */
-async function playAttempt(
+async function makeMove(lab: LabApi, attempt: TaskAttempt, move: string): Promise<void> {
+  const { offers, wait_us } = attempt.section;
+  const offer = /^offer (\S+)$/.exec(move)?.[1];
+  if (offer ? !offers.has(offer) : move === "wait" && wait_us === 0) {
+    throw new Error(`"${move}": the task has no such button`);
+  }
+
+  if (offer) return attempt.offer(offer);
+  if (move === "wait") return attempt.wait();
+  if (move === "restart") return attempt.start();
+  await lab.edits.act(move);
+  return attempt.sync();
+}
+
+/** Continues an attempt, and returns the outcome after each move. `check` may throw after one. */
+async function playMoves(
   lab: LabApi,
   attempt: TaskAttempt,
   player: ClipPlayer,
   moves: readonly string[],
+  check?: (move: string) => void,
 ): Promise<string[]> {
   const outcomes: string[] = [];
-  const { offers, wait_us } = attempt.section;
-  await withoutPlayback(player, attempt.start());
   for (const move of moves) {
     if (attempt.isOver) break;
-    const offer = /^offer (\S+)$/.exec(move)?.[1];
-    if (offer ? !offers.has(offer) : move === "wait" && wait_us === 0) {
-      throw new Error(`"${move}": the task has no such button`);
-    }
-    if (!offer && move !== "wait") await lab.edits.act(move);
-    const turn = offer ? attempt.offer(offer) : move === "wait" ? attempt.wait() : attempt.sync();
-    await withoutPlayback(player, turn);
+    await withoutPlayback(player, makeMove(lab, attempt, move));
     if (lab.problem) throw new Error(`"${move}": ${lab.problem.message}`);
-    const [{ clip }, record] = [player, lab.recording?.record];
-    for (const defect of clip && record ? uncaptioned(record, clip) : []) {
-      throw new Error(`"${move}": ${defect}`);
-    }
-    if (clip && record && !isTimed(clip) && filmExcerpt(record, clip).ms > TURN_MAX_MS) {
-      throw new Error(`"${move}" plays for more than ${TURN_MAX_MS / 1000} s`);
-    }
+    check?.(move);
     outcomes.push(nameOf(attempt.outcome));
   }
   return outcomes;
+}
+
+/** Throws if the last turn leaves a decision without a caption, or plays for too long. */
+function checkTurn({ recording }: LabApi, { clip }: ClipPlayer, move: string): void {
+  if (!clip || !recording) return;
+  const [defect] = uncaptioned(recording.record, clip);
+  if (defect) throw new Error(`"${move}": ${defect}`);
+  if (!isTimed(clip) && filmExcerpt(recording.record, clip).ms > TURN_MAX_MS) {
+    throw new Error(`"${move}" plays for more than ${TURN_MAX_MS / 1000} s`);
+  }
+}
+
+/** Plays an attempt and its recovery, each of which must end as expected. */
+async function attemptDefects(
+  lab: LabApi,
+  attempt: TaskAttempt,
+  player: ClipPlayer,
+  { expected, moves, recovery }: ScriptedAttempt,
+): Promise<string[]> {
+  const play = (some: readonly string[], check?: (move: string) => void): Promise<string[]> =>
+    playMoves(lab, attempt, player, some, check).catch((error: Error) => [error.message]);
+  const name = `the attempt "${moves.join("; ")}"`;
+
+  await withoutPlayback(player, attempt.start());
+  const outcomes = await play(moves, (move) => checkTurn(lab, player, move));
+  if (outcomes.at(-1) !== expected)
+    return [`${name} gives ${outcomes.join("; ")}, not ${expected}`];
+  if (attempt.outcome?.is !== "advise") return [];
+
+  if (recovery.length === 0) return [`${name} needs "then", with the moves that take its advice`];
+  const later = await play(recovery);
+  if (later.at(-1) === SOLVED) return [];
+  return [`after ${name}, "${recovery.join("; ")}" gives ${later.join("; ")}, not ${SOLVED}`];
 }
 
 /** The script's solution must reach the goal without meeting any of the task's conditions. */
@@ -126,13 +170,7 @@ export async function checkAttempts(
     const section = sectionOf(lesson.texts.en, task.name) as Section;
     const { pace } = settingAt(lesson.texts.en, task.name);
     const attempt = new TaskAttempt(lab, player, task, section, pace);
-    for (const { expected, moves } of own) {
-      const outcomes = await playAttempt(lab, attempt, player, moves).catch((error: Error) => [
-        error.message,
-      ]);
-      if (outcomes.at(-1) === expected) continue;
-      found.push(`the attempt "${moves.join("; ")}" gives ${outcomes.join("; ")}, not ${expected}`);
-    }
+    for (const one of own) found.push(...(await attemptDefects(lab, attempt, player, one)));
     defects.push(...found.map((defect) => `${task.name}: ${defect}`));
   }
   return defects;

@@ -106,7 +106,7 @@ describe.each(idsOf("break"))("%s", (id) => {
     expect(new Set(attempts.map(({ expected }) => expected))).toEqual(
       new Set(challenge.question ? names : [...names, SOLVED]),
     );
-    for (const { expected, moves } of attempts) {
+    for (const { expected, moves, recovery } of attempts) {
       await finish(challenge.start());
       const { attempt } = challenge;
       expect(attempt?.outcome).toBeNull();
@@ -118,6 +118,11 @@ describe.each(idsOf("break"))("%s", (id) => {
       const outcome = attempt?.outcome;
       const found = outcome && "name" in outcome ? outcome.name : outcome?.is;
       expect.soft(found, moves.join("; ")).toBe(expected);
+      // Whoever takes the advice can still solve the challenge, unless that is impossible.
+      if (outcome?.is === "advise" && !challenge.question) {
+        for (const move of recovery) await finish(makeMove(attempt, move));
+        expect.soft(attempt?.outcome, `after ${expected}`).toEqual({ is: SOLVED });
+      }
       if (found !== SOLVED) continue;
       expect([challenge.phase, challenge.solved]).toEqual(["result", true]);
       expect(challenge.showsHarm).toBe(true);
@@ -130,7 +135,7 @@ describe.each(idsOf("break"))("%s", (id) => {
       expect([lab.bugs, lab.problem, challenge.harmedAnyway]).toEqual([[], null, false]);
     }
     expect(onsolved).toHaveBeenCalledTimes(
-      attempts.filter((one) => one.expected === SOLVED).length,
+      attempts.filter((one) => one.expected === SOLVED || one.recovery.length > 0).length,
     );
   });
 
@@ -161,14 +166,14 @@ test.each(thinned(idsOf("break"), idsOf("break").length))(
       challenge.budget,
       challenge.attempt?.outcome,
     ];
-    expect(await challenge.attempt?.save()).toBeNull();
+    expect(challenge.attempt?.save()).toBeNull();
     let saved: SavedAttempt | null = null;
     for (const move of moves) {
       const attempt = defined(challenge.attempt);
       if (attempt.isOver) break;
       await finish(makeMove(attempt, move));
       const before = state();
-      saved = JSON.parse(JSON.stringify(await attempt.save())) as SavedAttempt;
+      saved = JSON.parse(JSON.stringify(attempt.save())) as SavedAttempt;
       await finish(challenge.restore({ attempt: saved, rejected: [], accepted: null }));
       expect(state(), move).toEqual(before);
     }
