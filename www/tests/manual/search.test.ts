@@ -5,12 +5,13 @@ import { CHALLENGES } from "../../src/course/outline/challenges";
 import { EXAMPLE_ROUTES } from "../../src/manual/examples";
 import { loadTopicTexts } from "../../src/manual/load-scenario-texts";
 import { findScenario } from "../../src/manual/scenarios";
-import { excerptOf, splitMatches } from "../../src/manual/search/excerpt";
+import { excerptOf, quoteOf, splitMatches } from "../../src/manual/search/excerpt";
 import { QUESTIONS } from "../../src/manual/search/questions";
 import { OPERATIONS_PAGES, search } from "../../src/manual/search/search";
 import { loadIndex } from "../../src/manual/search/search-index";
 import { suggest } from "../../src/manual/search/suggest";
 import { loadArticles } from "../../src/manual/texts";
+import { defined } from "../support/defined";
 
 const index = await loadIndex();
 const documents = index.entries.map(({ document }) => document);
@@ -106,6 +107,15 @@ test.each(EXPECTED.flatMap(([route, ...queries]) => queries.map((query) => [quer
 test("the pages on operations exist", () => {
   const groups = new Set(index.entries.map(({ document }) => document.group));
   expect([...OPERATIONS_PAGES].filter((id) => !groups.has(id))).toEqual([]);
+});
+
+test.each([
+  ["What is the difference between Zab and Paxos?", /^#\/lesson\/paxos-and-zab\/end\/notes$/],
+  ["can a follower return stale data", /^#\/lesson\/stale-reads\/[\w-]+\/why$/],
+  ["why did my ephemeral node disappear", /\/why$/],
+])("the first result for %s leads to the hidden text that it quotes", (query, route) => {
+  const { documents, terms } = search(index, query);
+  expect(quoteOf(defined(documents[0]), "en", terms).route).toMatch(route);
 });
 
 test("every route in questions.txt exists", () => {

@@ -6,7 +6,13 @@
   import RichText from "./RichText.svelte";
   import type { Block } from "./parse-text";
 
-  let { blocks, fill }: { blocks: readonly Block[]; fill: (text: string) => string } = $props();
+  type Props = {
+    blocks: readonly Block[];
+    fill: (text: string) => string;
+    /** True if the notes are open at first. */
+    isUnfolded?: boolean;
+  };
+  let { blocks, fill, isUnfolded = false }: Props = $props();
 
   /** A cell such as `[A:1] [B:2]` is drawn as a log, with the colors of epochs. */
   const LOG_ENTRY = /\[([\w-]+):([1-6])\]/g;
@@ -19,7 +25,7 @@
       <CodeBlock code={fill(block.code)} />
     </figure>
   {:else if block.is === "note"}
-    <details class="muted">
+    <details class="muted" open={isUnfolded}>
       <summary>{t("lesson.note")}</summary>
       <p><RichText text={fill(block.text)} /></p>
     </details>

@@ -82,9 +82,10 @@
     columns.get(lesson.showsVariant ? lesson.section : (setting.passage ?? lesson.passage)),
   );
   const isSteady = $derived(ownColumn !== undefined);
-  let showsRules = $derived(
-    projection ? projection.showsRules && figure === null && mode !== "task" : wantsRules(),
-  );
+  let showsRules = $derived.by(() => {
+    if (projection) return projection.showsRules && figure === null && mode !== "task";
+    return lesson.revealed === "rule" || wantsRules();
+  });
   const offeredRules = $derived(
     hasPicture && mode !== "question" && !lesson.content.isShort ? rulesOf(lab, lesson) : [],
   );
@@ -344,6 +345,7 @@
             note={replyOf(section, "rule")?.body}
             foldable={viewport.phone || projection !== undefined}
             follows={mode !== "task"}
+            isUnfolded={lesson.revealed === "rule"}
           />
         {/if}
         {#if panel && !lesson.seeking}

@@ -28,6 +28,11 @@
   const { fill } = $derived(lesson);
   const { znode, code } = $derived(lesson.passage);
   const exam = $derived(replyOf(section, "exam"));
+  const isUnfolded = $derived(lesson.revealed !== null);
+
+  function scrollToNotes(notes: HTMLElement): void {
+    if (isUnfolded) notes.scrollIntoView({ block: "start" });
+  }
 </script>
 
 {#if lesson.mode === "task" && lesson.attempt}
@@ -55,17 +60,17 @@
 {/if}
 
 {#snippet details()}
-  <Blocks blocks={passage.blocks} {fill} />
+  <Blocks blocks={passage.blocks} {fill} {isUnfolded} />
   {#if code}<ApiSnippet name={code} />{/if}
 {/snippet}
 
 {#snippet notes({ body, blocks }: Passage)}
   <div><Paragraphs text={body} /></div>
-  <Blocks {blocks} {fill} />
+  <Blocks {blocks} {fill} {isUnfolded} />
 {/snippet}
 
 {#snippet foldedNotes()}
-  <details data-exam>
+  <details data-exam open={isUnfolded} {@attach scrollToNotes}>
     <summary>{t("lesson.exam")}</summary>
     <section>
       {#if exam}{@render notes(exam)}{/if}

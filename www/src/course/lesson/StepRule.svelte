@@ -20,10 +20,11 @@
     foldable: boolean;
     /** Whether the parent scrolls to keep the highlighted line in view. */
     follows: boolean;
+    isUnfolded: boolean;
   };
-  let { lab, names, since, note, foldable, follows }: Props = $props();
+  let { lab, names, since, note, foldable, follows, isUnfolded }: Props = $props();
 
-  let isOpen = $state(false);
+  let isOpen = $derived(isUnfolded);
   let card = $state<HTMLElement>();
   let size = $state.raw<DOMRectReadOnly>();
 

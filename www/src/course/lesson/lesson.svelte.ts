@@ -6,6 +6,7 @@ import { untrack } from "svelte";
 import type { LabWith } from "../../engine/model/api";
 import { TaskAttempt, judge, type SavedAttempt } from "./task-attempt.svelte";
 import { showsTimers } from "./directives";
+import type { HiddenText } from "./hidden-texts";
 import { hostNamed } from "./introduced-parts";
 import { type Setting, settingAt } from "./layout";
 import { ClipPlayer } from "./clip-player.svelte";
@@ -39,6 +40,7 @@ export class Lesson {
   #wasAnswered = $state(false);
   #at = $state(0);
   #isExplained = $state(false);
+  #revealed = $state<HiddenText | null>(null);
   #showsVariant = $state(false);
   #showsMistake = $state(false);
   #practice = $state.raw<OpenPractice | null>(null);
@@ -128,6 +130,10 @@ export class Lesson {
   }
   get explained(): boolean {
     return this.#isExplained;
+  }
+  /** The hidden text of this step that the address has asked for. */
+  get revealed(): HiddenText | null {
+    return this.#revealed;
   }
   get practice(): OpenPractice | null {
     return this.#practice;
@@ -378,6 +384,24 @@ export class Lesson {
     });
   }
 
+  /** Shows a hidden text of the current step. Nothing plays, and no result is reported. */
+  async reveal(text: HiddenText): Promise<void> {
+    this.#revealed = text;
+    if (text === "notes" || this.#isExplained) return;
+    if (this.step.is === "question") return this.restoreAnswer(null);
+
+    const task = this.#openAttempt?.task;
+    if (!task || text !== "why") return;
+    const isCurrent = this.#navigate();
+    this.#attempt = null;
+    this.#isExplained = true;
+    await this.#enqueue(async () => {
+      await this.#open();
+      const end = isCurrent() ? await this.#endOfSolution(task) : null;
+      if (end !== null && isCurrent()) this.#lab.player.seekPosition(end);
+    });
+  }
+
   /** Plays the script's solution of the open task. */
   async showSolution(): Promise<void> {
     const task = this.#openAttempt?.task;
@@ -386,9 +410,8 @@ export class Lesson {
     this.#attempt = null;
     this.#isAdvancing = true;
     await this.#enqueue(() => this.#open());
-    const end = this.content.runs.get(task.run)?.steps ?? 0;
-    const verdict = isCurrent() ? await judge(this.#lab, task, end) : null;
-    if (verdict && isCurrent()) await this.#play(verdict.position, "playBeats");
+    const end = isCurrent() ? await this.#endOfSolution(task) : null;
+    if (end !== null && isCurrent()) await this.#play(end, "playBeats");
     if (!isCurrent()) return;
     this.#isAdvancing = false;
     this.#explain(false);
@@ -463,6 +486,7 @@ export class Lesson {
     this.#attempt = null;
     this.#wasAnswered = false;
     this.#isExplained = false;
+    this.#revealed = null;
     this.#showsMistake = false;
     this.#hasNewRun = false;
     this.#choice = null;
@@ -572,6 +596,12 @@ export class Lesson {
     if (step.is !== "question") return;
     const answer = await this.#predict(step);
     if (isCurrent()) this.#answer = answer;
+  }
+
+  /** The position at which the script's solution reaches the goal. Its run must be open. */
+  async #endOfSolution(task: Task): Promise<number | null> {
+    const verdict = await judge(this.#lab, task, this.content.runs.get(task.run)?.steps ?? 0);
+    return verdict?.position ?? null;
   }
 
   #predict({ line, position }: Question): Promise<string | null> {

@@ -4,6 +4,7 @@ import type { LabWith } from "../../engine/model/api";
 import { currentId } from "../../ui/old-ids";
 import { isLesson, type LessonId, loadLesson } from "./catalogue";
 import { loadFirstEdition } from "./first-edition";
+import { HIDDEN_TEXTS } from "./hidden-texts";
 import { Lesson, type LessonRecord, type OnResult } from "./lesson.svelte";
 import LessonView from "./LessonView.svelte";
 import { recordResult, SHORT } from "./saved-progress";
@@ -25,9 +26,10 @@ export type Course = {
 
 /**
  * Opens `#/lesson/ID`, `#/lesson/ID/STEP` or `#/lesson/ID/practice/SEED`, or the short
- * version at `#/lesson/ID/short` or `#/lesson/ID/short/STEP`. The text is ready at once,
- * and `ready` resolves when the lab shows the step. For an unknown lesson it returns null, and
- * `lab.problem` has the reason. It also returns null if `isWanted` is false after the download.
+ * version at `#/lesson/ID/short` or `#/lesson/ID/short/STEP`. One of the `HIDDEN_TEXTS` may
+ * follow a step. The text is ready at once, and `ready` resolves when the lab shows the step. For an
+ * unknown lesson it returns null, and `lab.problem` has the reason. It also returns null if
+ * `isWanted` is false after the download.
  */
 export async function openLesson(
   lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "refuse">,
@@ -47,7 +49,9 @@ export async function openLesson(
   }
 
   const short = rest[0] === SHORT ? await loadShortVersion(id) : null;
-  const path = rest.slice(short ? 1 : 0).join("/");
+  const parts = rest.slice(short ? 1 : 0);
+  const hidden = HIDDEN_TEXTS.find((text) => parts.length === 2 && text === parts[1]);
+  const path = (hidden ? parts.slice(0, 1) : parts).join("/");
   const whole = short ?? (await loadLesson(id));
   const content = short ?? course?.arrange(whole) ?? whole;
   if (!isWanted()) return null;
@@ -59,6 +63,7 @@ export async function openLesson(
   // The picture of the previous lesson would be false under this one's text.
   const opening = lab.opener.whileOpening(() => openStep(lab, id, lesson, path, saved), null);
   const ready = opening.then(async () => {
+    if (hidden && isWanted()) return lesson.reveal(hidden);
     if (saved?.path !== stepPath(lesson) || !saved.choice || !isWanted()) return;
     if (saved.explained) await lesson.restoreAnswer(saved.choice);
     else void lesson.choose(saved.choice);

@@ -2,7 +2,7 @@
 <script lang="ts">
   import BugLabel from "../../lab/bugs/BugLabel.svelte";
   import { currentLanguage, t } from "../../i18n/t.svelte";
-  import { excerptOf, splitMatches } from "./excerpt";
+  import { quoteOf, splitMatches } from "./excerpt";
   import { search } from "./search";
   import type { SearchDocument } from "./search-document";
   import type { SearchIndex } from "./search-index";
@@ -65,18 +65,13 @@
   {/if}
   <ol class="ref-card" aria-label={t("search.results")}>
     {#each shown as item (item.route)}
+      {const quote = $derived(quoteOf(item, language, results.terms))}
       <li>
         <span class="kind muted">{t(`search.kind.${item.kind}`)}</span>
         <div>
-          <a href={item.route}>{@render marked(titleOf(item))}</a>
+          <a href={quote.route}>{@render marked(titleOf(item))}</a>
           {#if item.bug}<BugLabel bug={item.bug} />{/if}
-          <p>
-            {@render marked(
-              item.kind === "term"
-                ? item.text[language]
-                : excerptOf(item.text[language], results.terms),
-            )}
-          </p>
+          <p>{@render marked(quote.text)}</p>
         </div>
       </li>
     {/each}

@@ -15,11 +15,9 @@ import type { ScenarioText } from "../../course/stories/scenario-text";
 import { findScenario, hasTooManyClients, routeOfScenario } from "../scenarios";
 import { type Article, loadArticles, termKey } from "../texts";
 import { loadManualSections } from "./manual-sections";
-import type { Kind, Localized, SearchDocument } from "./search-document";
-
-type StepText = { heading: string; answer: string; text: string };
-
-const FEEDBACK = /^### (if|show|fail|advise)\b/;
+import { plainText } from "./plain-text";
+import type { Kind, Localized, Quote, SearchDocument } from "./search-document";
+import { stepsOf } from "./step-texts";
 
 const LESSON_FILES = import.meta.glob<string>("./*/{en,zh-CN}.md", {
   base: "../../../../lessons/course",
@@ -42,40 +40,12 @@ const localize = (text: (language: Language) => string): Localized => ({
   "zh-CN": text("zh-CN"),
 });
 
-const plainText = (markdown: string): string =>
-  markdown
-    .replace(/^(```.*|\|[\s|:-]+\|)$/gm, "")
-    .replace(/\[([^\]]+)\]\([^)]+\)/g, "$1")
-    .replace(/^\* |\*\*|`|^\| (\| )?| \|$/gm, "")
-    .replaceAll(" | ", " · ")
-    .replace(/\s*\n\s*/g, "\n")
-    .replace(/([。？！：；，]) /g, "$1")
-    .trim();
-
 const fromArticle = (kind: Kind, route: string, article: Article): SearchDocument => ({
   kind,
   route,
   title: localize((language) => article[language].title),
   text: localize((language) => plainText(article[language].paragraphs.join("\n"))),
 });
-
-/**
- * Returns a lesson's steps by name. Answer options are left out, because most are false. So are the
- * feedback on mistakes, which a reader may never see, and the practice, which is a template.
- */
-function stepsOf(markdown: string): Map<string, StepText> {
-  const steps = new Map<string, StepText>();
-  for (const section of markdown.split(/^## /m).slice(1)) {
-    const passages = section.split(/^(?=### )/m).filter((passage) => !FEEDBACK.test(passage));
-    const [head = "", ...lines] = passages.join("").split(/\r?\n/);
-    const [, name = "", heading = ""] = /^([^\s:]+)(?:: (.*))?/.exec(head) ?? [];
-    const prose = lines.filter((line) => !/^(@|[-+=>] |### )/.test(line)).join("\n");
-    const answer = /^### why: (.*)/m.exec(section)?.[1] ?? "";
-    if (name !== "practice")
-      steps.set(name, { heading: plainText(heading), answer, text: plainText(prose) });
-  }
-  return steps;
-}
 
 async function lessonDocuments(lesson: LessonId): Promise<SearchDocument[]> {
   const load = async (language: Language) =>
@@ -85,6 +55,13 @@ async function lessonDocuments(lesson: LessonId): Promise<SearchDocument[]> {
 
   const { title, about } = cardOf(lesson);
   const route = `#/lesson/${lesson}`;
+  function passagesOf(name: string, language: Language): Quote[] {
+    return (steps[language].get(name)?.passages ?? []).map(({ hidden, text }) => ({
+      route: hidden ? `${route}/${name}/${hidden}` : `${route}/${name}`,
+      text,
+    }));
+  }
+
   return [
     { kind: "lesson", route, title, text: about, name: lesson, keywords: lesson },
     ...Array.from(english.keys(), (name): SearchDocument => ({
@@ -96,7 +73,12 @@ async function lessonDocuments(lesson: LessonId): Promise<SearchDocument[]> {
       keywords: LANGUAGES.map((language) => steps[language].get(name)?.answer).join("\n"),
       route: `${route}/${name}`,
       title: localize((language) => steps[language].get(name)?.heading ?? ""),
-      text: localize((language) => steps[language].get(name)?.text ?? ""),
+      text: localize((language) =>
+        passagesOf(name, language)
+          .map(({ text }) => text)
+          .join("\n"),
+      ),
+      passages: { en: passagesOf(name, "en"), "zh-CN": passagesOf(name, "zh-CN") },
     })),
   ];
 }

@@ -15,11 +15,16 @@ export type Kind =
   | "index";
 export type Localized = Record<Language, string>;
 
+/** A text, and the address that shows it. */
+export type Quote = { route: string; text: string };
+
 export type SearchDocument = {
   kind: Kind;
   route: string;
   title: Localized;
   text: Localized;
+  /** The parts of `text`, if `route` does not show all of it. */
+  passages?: Record<Language, Quote[]>;
   /** For the beginning of a lesson or a scenario, its id, which names its subject. */
   name?: string;
   /** Searched, but not shown. */
