@@ -5,6 +5,7 @@ import { lessonsOf } from "../../src/course/lesson/course-paths";
 import type { Lesson } from "../../src/course/lesson/lesson.svelte";
 import { openLesson } from "../../src/course/lesson/open-lesson";
 import * as progress from "../../src/course/lesson/saved-progress";
+import { stepAddress } from "../../src/course/lesson/saved-step.svelte";
 import { COURSE } from "../../src/course/outline/lesson-record";
 import { recordHourProblem, ROUND_LENGTH } from "../../src/course/outline/hour-problems";
 import {
@@ -139,6 +140,40 @@ test("a short version offers to skip what its whole lesson has asked, and still 
 test("a lesson that is repeated offers to skip what it has asked", async () => {
   expect(await takeLesson("#/lesson/write-path/short")).not.toEqual([]);
   expect(await takeLesson("#/lesson/write-path/short")).toEqual([]);
+});
+
+test.for(["stale-reads/lagging-read", "paxos/overturn"])(
+  "an address can ask for the explanation of %s, which records nothing",
+  async (step) => {
+    const address = `#/lesson/${step}/why`;
+    const { id, lesson, ready } = defined(await openLesson(lab, address, () => true, COURSE));
+    await ready;
+    expect([lesson.explanation?.kind, lab.problem]).toEqual(["why", null]);
+    expect(lab.cursor.position).toBeGreaterThan(lesson.step.position);
+    expect(stepAddress(id, lesson)).toBe(address);
+
+    await withoutPlayback(lesson.player, lesson.next());
+    expect(lesson.revealed).toBeNull();
+    await lesson.close();
+    expect([progress.results(), progress.lastLesson()]).toEqual([[], ""]);
+  },
+);
+
+test("a task's move can be saved as soon as its turn plays", async () => {
+  const opened = defined(await openLesson(lab, "#/lesson/write-path/two-deliveries"));
+  await withoutPlayback(opened.lesson.player, opened.ready);
+  const { player } = opened.lesson;
+  const attempt = defined(opened.lesson.attempt);
+
+  const links = new Set<string>();
+  for (const offer of ["to-s2", "to-s5"]) {
+    await withoutPlayback(player, attempt.offer(offer), () => {
+      links.add(defined(attempt.save()).link);
+      player.finish();
+    });
+  }
+  expect([attempt.outcome?.is, links.size]).toEqual(["solved", 2]);
+  await opened.lesson.close();
 });
 
 test("Review words a mistake as the version that asked it", async () => {

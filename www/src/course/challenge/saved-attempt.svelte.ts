@@ -18,6 +18,7 @@ export function keepChallenge(current: () => { id: string; challenge: Challenge 
       keepWork(workKey("challenge", id), state, hasBegun);
     };
     // The attempt stays stored while a question or the solution is shown.
-    return attempt ? followAttempt(attempt, save) : save(savedChallenge(id)?.attempt ?? null);
+    if (attempt) followAttempt(attempt, save);
+    else save(savedChallenge(id)?.attempt ?? null);
   });
 }

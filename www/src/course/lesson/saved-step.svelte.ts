@@ -24,7 +24,8 @@ export const stepPath = ({ step, practice }: Lesson): string =>
 /** The address of the current step. */
 export function stepAddress(id: LessonId, lesson: Lesson): string {
   const version = lesson.content.isShort ? `${id}/${SHORT}` : id;
-  return `#/lesson/${version}/${stepPath(lesson)}`;
+  const address = `#/lesson/${version}/${stepPath(lesson)}`;
+  return lesson.revealed ? `${address}/${lesson.revealed}` : address;
 }
 
 export const savedStep = (id: LessonId): SavedStep | undefined =>
@@ -39,13 +40,10 @@ export const savedSolution = (id: LessonId, task: string): SavedAttempt | null =
 export function followAttempt(
   attempt: TaskAttempt,
   save: (saved: SavedAttempt | null) => void,
-): () => void {
-  let isCurrent = true;
+): void {
   void attempt.revision;
-  void untrack(() => attempt.save()).then((saved) => {
-    if (isCurrent && saved !== undefined) save(saved);
-  });
-  return () => (isCurrent = false);
+  const saved = untrack(() => attempt.save());
+  if (saved !== undefined) save(saved);
 }
 
 /** Call it while a component initializes. `current` returns null until the lesson has been restored. */
@@ -60,6 +58,7 @@ export function keepStep(current: () => { id: LessonId; lesson: Lesson } | null)
       keepWork(workKey("lesson", id), step, saved !== null && !explained);
       if (solved && saved) writeStored("browser", workKey("solved", id, path), saved);
     };
-    return attempt ? followAttempt(attempt, save) : save(null);
+    if (attempt) followAttempt(attempt, save);
+    else save(null);
   });
 }

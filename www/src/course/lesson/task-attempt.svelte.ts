@@ -178,19 +178,22 @@ export class TaskAttempt {
   }
 
   /** Returns null if the attempt has not begun, and undefined while its run is changing. */
-  async save(): Promise<SavedAttempt | null | undefined> {
+  save(): SavedAttempt | null | undefined {
     const lab = this.#lab;
-    const edits = this.#lab.editCount;
     if (this.#isEditing || this.#revision === 0) return undefined;
     if (!this.hasBegun) return null;
-    if (this.#exported.edits !== edits) {
-      const file = await lab.queries.exportAs("zlab");
-      if (!file || lab.editCount !== edits) return undefined;
-      this.#exported = { edits, link: file.text };
-    }
+    if (this.#exported.edits !== lab.editCount) return undefined;
     const view = { ...lab.queries.viewState(), source: null };
     const offered = [...this.#offered];
     return { setup: digest(asVersion1(this.task.setup)), link: this.#exported.link, view, offered };
+  }
+
+  /** Fetches the link that `save` needs, unless the run has not changed. */
+  async #export(): Promise<void> {
+    const edits = this.#lab.editCount;
+    if (this.#exported.edits === edits) return;
+    const file = await this.#lab.queries.exportAs("zlab");
+    if (file && this.#lab.editCount === edits) this.#exported = { edits, link: file.text };
   }
 
   /** Returns false if the task or the simulator has changed since the attempt was saved. */
@@ -293,9 +296,13 @@ export class TaskAttempt {
     this.stop();
     const turn = this.#turn;
     this.#isBusy = true;
-    this.#revision += 1;
     this.#judged = { edits: lab.editCount, moves: this.#history.length, position: -1 };
     if (duration_us > 0) this.#outcome = null;
+
+    // The user may leave as soon as a move has an effect, so it must be ready to be saved before.
+    if (duration_us > 0 || this.hasBegun) await this.#export();
+    if (turn !== this.#turn) return;
+    this.#revision += 1;
 
     const end = await this.#positionAfter(duration_us, mustMove);
     if (turn !== this.#turn) return;
