@@ -188,7 +188,7 @@
     flex: 0 1 3.5rem;
     align-content: center;
     min-height: 2.25rem;
-    padding: 0 0.75rem;
+    padding: 0.375rem 0.75rem 0;
     font-size: clamp(0.875rem, 1.7cqi, 1.1875rem);
     font-weight: 600;
     line-height: 1.25;
