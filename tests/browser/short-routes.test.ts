@@ -3,6 +3,8 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
+import course from "../../messages/en/course.json";
+import lesson from "../../messages/en/lesson.json";
 import { STORIES } from "../../www/src/course/stories/stories";
 import { test } from "./fixtures";
 import { axeFindings, sideways, SIZES } from "./harness";
@@ -102,7 +104,7 @@ test("the tour leads to the hour, and that to Review and the lessons", async ({ 
   await finishStops(page, HOUR);
 
   await page.getByRole("heading", { name: "The end of “Zab in one hour”" }).waitFor();
-  expect(await page.locator(".route p").innerText()).toContain("10 of 11 done");
+  expect(await page.locator(".route p").innerText()).toContain("11 of 11 done");
   expect(await axeFindings(page)).toEqual([]);
   await main.getByText("Review your mistakes").click();
   await page.getByRole("link", { name: /^Start a review/ }).click();
@@ -218,4 +220,48 @@ test("a solved task stays solved after Back and in a new tab", async ({ lab }) =
   await solved(tab);
   await tab.getByRole("button", { name: "Start over" }).click();
   await tab.locator("[data-offer=crash]").waitFor();
+});
+
+test("the arrow keys stay among the answers, and a lesson's end leads to its open steps", async ({
+  lab,
+}) => {
+  const { page } = await lab.open({ calm: true, route: "#/lesson/leader-election/better-vote" });
+  const answers = page.locator("[data-mode=question]:not([data-seeking]) [data-answer]");
+  await answers.first().press("ArrowRight");
+  await page.keyboard.press("PageDown");
+  expect(await answers.nth(1).evaluate((answer) => answer === document.activeElement)).toBe(true);
+
+  await page.goto(`${lab.url}#/lesson/leader-election/end`);
+  await page.locator("[data-open-steps]").click();
+  await page.locator("[data-part=better-vote][data-mode=question]").waitFor();
+});
+
+test("the start page, the map and a lesson's end report the same progress", async ({ lab }) => {
+  const { page } = await lab.open({ calm: true, route: "#/learn/map" });
+  async function visit(route: string, storage: Record<string, string>): Promise<void> {
+    await page.evaluate((entries) => void Object.assign(localStorage, entries), storage);
+    await page.goto(`${lab.url}#/${route}`);
+    await page.reload();
+  }
+  const fill = (text: string, done: number, all: number): string =>
+    text.replace("{done}", String(done)).replace("{all}", String(all));
+
+  await visit("learn/map", { "zablab.screens": "zab-in-ten-minutes:crash" });
+  await page.locator("[data-continue]").getByText(lesson["lesson.continue"]).waitFor();
+
+  await visit("learn/map", {
+    "zablab.seenStories": '{"version":1,"value":["zab-in-ten-minutes"]}',
+    "zablab.lessons": "leader-election",
+    "zablab.place": "leader-election end",
+  });
+  const routes = page.getByRole("navigation", { name: course["route.list"] });
+  await routes.getByText(course["course.routeDone"]).waitFor();
+  const onPath = fill(course["course.lessonsDone"], 1, 21);
+  const inChapter = fill(course["course.done"], 1, 2);
+  for (const text of [onPath, inChapter]) await page.getByText(text).waitFor();
+
+  await visit("start", {});
+  await page.locator("[data-progress]").getByText(onPath).waitFor();
+  await visit("lesson/leader-election/end", {});
+  await page.locator("[data-chapter-progress]").getByText(inChapter).waitFor();
 });

@@ -9,8 +9,11 @@ import {
   recordResult,
   recordShortPlace,
   recordPlace,
+  results,
   saveScreen,
+  serializeResult,
 } from "../../src/course/lesson/saved-progress";
+import { summaryOf } from "../../src/course/map/route-stops";
 import { CHALLENGES } from "../../src/course/outline/challenges";
 import { DRILL_NAMES } from "../../src/course/outline/drills";
 import {
@@ -30,6 +33,7 @@ import {
 } from "../../src/course/outline/short-routes";
 import { recordSolved } from "../../src/course/outline/solved-challenges";
 import { markSeen } from "../../src/course/stories/seen-stories";
+import { t } from "../../src/i18n/t.svelte";
 import { routeOf } from "../../src/ui/route";
 import { forgetWayBack, type Place, wayBackFrom } from "../../src/ui/way-back";
 import { openTab } from "../support/tabs";
@@ -98,12 +102,19 @@ test("the hour leads to its first open stop, unless the learner skips or has tri
 });
 
 test("a drill is done, on the map and on the route, once an attempt has no mistake", () => {
-  const marks = () => [doneItems().length > 0, isDone({ kind: "drill", id: "leader" })];
-  recordResult("leader", "practice", "practice", false, "");
+  const marks = () => [doneItems().length > 0, isDone({ kind: "drill", id: "voter" })];
+  recordResult("voter", "practice", "practice", false, "");
   expect(marks()).toEqual([false, false]);
-  recordResult("leader", "practice", "practice", true, "");
-  recordResult("leader", "practice", "practice", false, "");
+  recordResult("voter", "practice", "practice", true, "");
+  recordResult("voter", "practice", "practice", false, "");
   expect(marks()).toEqual([true, true]);
+});
+
+test("the hour's drill is done after any attempt, as release 0.6.0 showed it", () => {
+  recordResult("leader", "practice", "practice", false, "");
+  expect(results().map(serializeResult)).toEqual(["leader:p:practice:0:1:"]);
+  expect(doneItems()).toMatchObject([{ id: "leader" }]);
+  expect(summaryOf("hour")).toContain(t("course.done", { done: 1, all: 11 }));
 });
 
 test("the tour continues at the screen where it was left", () => {

@@ -9,17 +9,28 @@
 
   const hasBegun = hasProgress() || seenStories().includes(TOUR);
 
+  let course = $state.raw<typeof import("./next-step")>();
+
+  const next = $derived(course?.nextStep());
   /** Until the course has loaded, or if it fails to, its map offers the same activity. */
-  let href = $state(hasBegun ? SECTIONS.course.map : `#/scenario/${TOUR}`);
+  const href = $derived(next?.href ?? (hasBegun ? SECTIONS.course.map : `#/scenario/${TOUR}`));
 
   if (hasBegun) {
-    import("../../course/outline/next-activity").then(
-      ({ activityAddress, nextActivity }) => (href = activityAddress(nextActivity())),
+    import("./next-step").then(
+      (module) => (course = module),
       () => undefined,
     );
   }
 </script>
 
+{#if hasBegun}
+  <p data-progress>
+    {#if next}
+      <span class="muted">{next.progress}</span>
+      <b>{next.title}</b>
+    {/if}
+  </p>
+{/if}
 <a class="button large primary" data-continue {href}>
   {t(hasBegun ? "door.continue" : "door.course")}<Icon name="arrow" />
 </a>
@@ -27,5 +38,23 @@
 <style>
   a {
     min-width: 14rem;
+  }
+
+  /* Its size is fixed, so that the button stays in place when the text arrives. */
+  p {
+    display: grid;
+    align-content: center;
+    width: 24rem;
+    min-height: 2.5rem;
+    font-size: var(--t-14);
+    line-height: 1.3;
+    text-align: end;
+  }
+
+  @media (width < 70em) {
+    p {
+      width: 100%;
+      text-align: center;
+    }
   }
 </style>

@@ -1,7 +1,7 @@
 <!-- The chapter of a lesson, or the short route that the user follows, with a segment per item. -->
 <script lang="ts">
   import { chapterOf, type LessonId } from "../../course/lesson/catalogue";
-  import { doneItems, ITEMS } from "../../course/outline/course-order";
+  import { ITEMS } from "../../course/outline/course-order";
   import { isDone, routeOf, SHORT_ROUTES } from "../../course/outline/short-routes";
   import { t } from "../../i18n/t.svelte";
 
@@ -10,10 +10,11 @@
   const chapter = $derived(chapterOf(lesson));
   const route = $derived(routeOf(lesson));
   const items: { id: string; isDone: boolean }[] = $derived.by(() => {
-    if (route) return SHORT_ROUTES[route].map((stop) => ({ id: stop.id, isDone: isDone(stop) }));
-    const finished = doneItems();
-    const own = ITEMS.filter((item) => item.chapter === chapter);
-    return own.map((item) => ({ id: item.id, isDone: finished.includes(item) }));
+    // As on the map, a chapter counts only its lessons.
+    const stops = route
+      ? SHORT_ROUTES[route]
+      : ITEMS.filter((item) => item.chapter === chapter && item.kind === "lesson");
+    return stops.map((stop) => ({ id: stop.id, isDone: isDone(stop) }));
   });
   const done = $derived(items.filter((item) => item.isDone));
 </script>

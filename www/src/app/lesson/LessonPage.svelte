@@ -22,9 +22,13 @@
   import LoadError from "../../ui/LoadError.svelte";
   import RequestError from "../../ui/RequestError.svelte";
   import type { Settings } from "../../ui/settings.svelte";
+  import OpenSteps from "./OpenSteps.svelte";
 
   /** `visit` is a new object for each navigation, so that the same address can be opened again. */
   let { settings, visit }: { settings: Settings; visit: { address: string } } = $props();
+
+  const KEY_OWNERS =
+    "dialog, input, textarea, select, [role=menu], [role=dialog], [role=slider], [data-answer]";
 
   const recorded = fetchFirstStep(untrack(() => visit.address).split("/")[2] ?? "");
   const lab = new Lab(recorded ? ahead(startWorker(), recorded) : startWorker(), { readingTime });
@@ -71,9 +75,8 @@
   /** The arrow keys, a presenter remote, and n and N turn the pages. */
   function onkeydown(event: KeyboardEvent): void {
     const { key, target, altKey, ctrlKey, metaKey, repeat } = event;
-    const owner = "dialog, input, textarea, select, [role=menu], [role=dialog], [role=slider]";
     if (!open || event.defaultPrevented || altKey || ctrlKey || metaKey || repeat) return;
-    if (target instanceof Element && target.closest(owner)) return;
+    if (target instanceof Element && target.closest(KEY_OWNERS)) return;
     const { lesson } = open;
     if (lesson.mode === "task") return;
     const letter = settings.letters ? key : "";
@@ -126,14 +129,15 @@
   <main class="flex-column">
     <RequestError {lab} />
     {#if open}
-      {const { id } = $derived(open)}
-      {#if open.lesson.content.isShort}<PhaseBar current={open.lesson.setting.phaseTopic} />{/if}
+      {const { id, lesson } = $derived(open)}
+      {#if lesson.content.isShort}<PhaseBar current={lesson.setting.phaseTopic} />{/if}
       {#key open}
-        <open.View {lab} lesson={open.lesson}>
+        <open.View {lab} {lesson}>
           {#snippet ending(notes)}
             <LazyComponent load={() => import("./LessonEnding.svelte")} lesson={id} {notes} />
           {/snippet}
           {#snippet onward()}
+            <OpenSteps {id} {lesson} />
             <NextLinks {id} />
           {/snippet}
         </open.View>

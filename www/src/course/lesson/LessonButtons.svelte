@@ -46,6 +46,12 @@
   const MISCLICK_MS = 450;
   /** A shorter clip without captions has nothing to see. */
   const CLIP_MIN_MS = 1_000;
+  const ARROWS: Record<string, number> = {
+    ArrowRight: 1,
+    ArrowDown: 1,
+    ArrowLeft: -1,
+    ArrowUp: -1,
+  };
 
   const { mode, player } = $derived(lesson);
   const hasClip = $derived.by(() => {
@@ -71,6 +77,19 @@
     ({ detail: clicks }: MouseEvent): void => {
       if (clicks < 2 || performance.now() - changedAt > MISCLICK_MS) void action();
     };
+
+  /** The arrow keys move among the answers, instead of turning the page past the question. */
+  function moveAmongAnswers(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
+    const by = ARROWS[event.key];
+    if (!by || event.altKey || event.ctrlKey || event.metaKey) return;
+    const buttons = [...event.currentTarget.querySelectorAll("button")];
+    const index = buttons.findIndex((button) => button === event.target);
+    // A reader who is paging back has not entered the answers.
+    if (index < 0 && by < 0) return;
+
+    event.preventDefault();
+    buttons.at((index + by) % buttons.length)?.focus();
+  }
 
   function clipButton(): { icon: "restart" | "pause" | "play"; name: string } {
     if (!isPlaying) return { icon: "restart", name: t("lesson.replay") };
@@ -147,12 +166,14 @@
       </button>
     </div>
   {:else if mode === "question"}
+    <!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keys are those of its buttons) -->
     <div
       class="main answers"
       role="group"
       aria-label={t("lesson.answers")}
       tabindex="-1"
       data-answers
+      onkeydown={moveAmongAnswers}
     >
       {#each answers.map(parseAnswer) as { key, label } (key)}
         <button

@@ -4,7 +4,7 @@ import { readText } from "../../engine/model/storage/browser-storage";
 export const KEYS = {
   finished: "zablab.lessons",
   results: "zablab.results",
-  /** The lesson in which the user has answered last, and the step at which it continues. */
+  /** The lesson from which the lessons continue, and the step at which it continues. */
   position: "zablab.place",
   /** The step at which each lesson continues, as `LESSON:STEP`. The latest is last. */
   steps: "zablab.steps",

@@ -90,12 +90,17 @@ export const outcomes = (topic: string): boolean[] =>
 
 // An effect that tracked these reads would answer another tab's write with a write of its own.
 /** Records the step at which a lesson continues. `END` finishes the lesson. */
-export const recordPlace = (id: LessonId, part: string): void =>
+export const recordSideTrip = (id: LessonId, part: string): void =>
   untrack(() => {
-    write(KEYS.position, [id, part]);
     append(KEYS.steps, id, part, 1);
     if (part === END) write(KEYS.finished, [...new Set([...read(KEYS.finished), id])]);
   });
+
+/** Does the same, and makes the lessons continue from this one. */
+export function recordPlace(id: LessonId, part: string): void {
+  write(KEYS.position, [id, part]);
+  recordSideTrip(id, part);
+}
 
 /** Returns the address of the step at which an unfinished lesson continues, or of its start. */
 export const lessonAddress = (id: LessonId): string => {
@@ -126,7 +131,7 @@ export function shortAddress(id: LessonId): string {
   return `#/lesson/${id}/${SHORT}${part ? `/${part}` : ""}`;
 }
 
-/** The id of the lesson in which the user has answered last, or an empty string. */
+/** The id of the lesson from which the lessons continue, or an empty string. */
 export const lastLesson = (): string => read(KEYS.position)[0] ?? "";
 
 /** The same for short versions. */

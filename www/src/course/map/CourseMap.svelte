@@ -5,15 +5,17 @@
   import { isStudentCopy } from "../../ui/single-file";
   import { CHAPTERS } from "../lesson/catalogue";
   import { aboutPath, isPath, PATHS } from "../lesson/course-paths";
-  import { doneItems, isDoneInShort, ITEMS, itemsOf, pathOf } from "../outline/course-order";
-  import { activityAddress, nextActivity } from "../outline/next-activity";
-  import { followedRoute } from "../outline/short-routes";
+  import { savedScreen } from "../lesson/saved-progress";
+  import { ITEMS, itemsOf, pathOf } from "../outline/course-order";
+  import { nextActivity } from "../outline/next-activity";
+  import { followedRoute, isDone, storyAddress } from "../outline/short-routes";
   import { standings } from "../review/choose-next-topic";
   import { TOUR } from "../stories/stories";
   import { storyCardOf } from "../stories/story-cards";
   import TourBanner from "../stories/TourBanner.svelte";
   import ActivityCard from "./ActivityCard.svelte";
   import ChapterCard from "./ChapterCard.svelte";
+  import { progressOn } from "./describe-progress";
   import OtherRoutes from "./OtherRoutes.svelte";
 
   /** Without a `tab`, the map shows the path that the user is on. */
@@ -27,17 +29,14 @@
   const items = $derived(
     isPath(shown) ? itemsOf(shown) : ITEMS.filter(({ kind }) => kind !== "lesson"),
   );
-  /** A path counts only its lessons, because the drills and challenges are optional. */
-  const counted = $derived(isPath(shown) ? items.filter(({ kind }) => kind === "lesson") : items);
-  const done = $derived(doneItems().filter((item) => counted.includes(item)).length);
-  const progress = $derived.by(() => {
-    const all = counted.length;
-    const short = counted.filter(isDoneInShort).length;
-    if (short > 0) return t("course.lessonsDone.short", { done, short, all });
-    return t(isPath(shown) ? "course.lessonsDone" : "course.done", { done, all });
-  });
+  const progress = $derived(
+    isPath(shown)
+      ? progressOn(shown)
+      : t("course.done", { done: items.filter(isDone).length, all: items.length }),
+  );
   const weakCount = $derived(standings().filter(({ level }) => level === "weak").length);
   const tour = $derived(next.kind === "story" && next.id === TOUR ? storyCardOf(TOUR) : undefined);
+  const tourAction = $derived(t(savedScreen(TOUR) ? "lesson.continue" : "course.start"));
   const offeredRoute = $derived.by(() => {
     if (tour) return "ten-minutes";
     return next.kind === "route" ? next.id : followedRoute();
@@ -47,7 +46,7 @@
 <div class="map grid-column">
   <h1 class="visually-hidden">{t("nav.map")}</h1>
   {#if tour}
-    <TourBanner card={tour} href={activityAddress(next)} startsCourse />
+    <TourBanner card={tour} href={storyAddress(TOUR)} action={tourAction} />
   {:else}
     <ActivityCard activity={next} />
   {/if}

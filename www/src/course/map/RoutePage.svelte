@@ -18,9 +18,7 @@
 
   const title = $derived(t(`route.${name}`));
   const stops = $derived(SHORT_ROUTES[name]);
-  const next = $derived(
-    isEnd ? undefined : (nextStop(name) ?? stops.find((stop) => !isDone(stop))),
-  );
+  const next = $derived(isEnd ? undefined : nextStop(name));
 
   /** Only choosing a stop of the route makes the main buttons follow it. */
   function follow(): void {

@@ -28,7 +28,7 @@ export type Activity =
 /** `after` is the id of the lesson, story, drill or challenge that the learner has just ended. */
 export function nextActivity(after?: string): Activity {
   const stage = currentStage();
-  if (stage === undefined) {
+  if (stage === undefined || stage === "tour") {
     const hasSeenTour = after === TOUR || seenStories().includes(TOUR);
     return hasSeenTour ? { kind: "route", id: "hour" } : { kind: "story", id: TOUR };
   }
@@ -50,8 +50,8 @@ export function nextActivity(after?: string): Activity {
 const hasMadeMistake = (): boolean =>
   results().some(({ kind, correct, tries }) => kind !== "task" && correct < tries);
 
-/** The first open lesson of the learner's path from the last answered one on, or else before it. */
-function nextLesson(after: string | undefined): LessonId | undefined {
+/** The first open lesson of the learner's path from the current one on, or else before it. */
+export function nextLesson(after?: string): LessonId | undefined {
   const current = LESSONS.find((id) => id === after) ?? lastLesson();
   const lessons = lessonsOf(pathOf(current));
   const index = lessons.findIndex((id) => id === current);

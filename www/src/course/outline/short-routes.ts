@@ -89,7 +89,10 @@ export function storyAddress(id: string): string {
   return `#/scenario/${id}${screen ? `/${screen}` : ""}`;
 }
 
-/** A whole lesson also counts for its short version, and a drill counts without a mistake. */
+/**
+ * A whole lesson also counts for its short version. A drill counts without a mistake, or after any
+ * attempt if it is part of the hour, which must not hold the learner up.
+ */
 export function isDone(stop: Stop): boolean {
   switch (stop.kind) {
     case "lesson":
@@ -97,7 +100,9 @@ export function isDone(stop: Stop): boolean {
     case "short":
       return finished().includes(stop.id) || hasFinishedShort(stop.id);
     case "drill":
-      return results().some(({ lesson, correct }) => lesson === stop.id && correct > 0);
+      return results().some(
+        ({ lesson, correct }) => lesson === stop.id && (correct > 0 || isOnRoute("hour", lesson)),
+      );
     case "story":
       return seenStories().includes(stop.id);
     case "challenge":
@@ -111,24 +116,31 @@ export const isOnRoute = (name: RouteName, id: string | undefined): boolean =>
   SHORT_ROUTES[name].some((stop) => stop.id === id);
 
 /** What the learner is busy with: a route, the review after the hour, or the whole lessons. */
-const STAGES = ["hour", "election", "review", "lessons"] as const;
+const STAGES = ["tour", "hour", "election", "review", "lessons"] as const;
 export type Stage = (typeof STAGES)[number];
 
-/** Returns undefined for a learner who has chosen no route, and answered in no lesson. */
+/** Returns undefined for a learner who has begun no route, and answered in no lesson. */
 export function currentStage(): Stage | undefined {
   const saved = savedStage();
   const stage = STAGES.find((name) => name === saved);
   if (stage) return stage;
   if (lastLesson()) return "lessons";
-  return lastShortLesson() ? "hour" : undefined;
+  if (lastShortLesson()) return "hour";
+  return savedScreen(TOUR) || seenStories().includes(TOUR) ? "tour" : undefined;
 }
 
 export const enterStage: (stage: Stage) => void = saveStage;
 
-/** The tour has one stop, so the page need not track it. */
+/** The tour has one stop, so no page lists it as a route. */
 export function followedRoute(): "hour" | "election" | undefined {
   const stage = currentStage();
   return stage === "hour" || stage === "election" ? stage : undefined;
+}
+
+/** True until the end of the route that the learner has begun. No answer elsewhere replaces it. */
+export function isRouteUnderWay(): boolean {
+  const route = currentStage() === "tour" ? "ten-minutes" : followedRoute();
+  return route !== undefined && nextStop(route) !== undefined;
 }
 
 /** The review after the hour is one round of problems. */
@@ -157,12 +169,6 @@ export function routeLink(id: string): { label: string; href: string } | undefin
 /** The route's first open stop. A learner who leaves the stop `after` open gets a later one. */
 export function nextStop(name: RouteName, after?: string): Stop | undefined {
   const stops = SHORT_ROUTES[name];
-  const skipped = stops.findIndex((stop) => stop.id === after && isOpen(stop));
-  return stops.slice(skipped + 1).find(isOpen);
-}
-
-/** The main button does not insist on a drill that was finished with mistakes. */
-function isOpen(stop: Stop): boolean {
-  const wasTried = stop.kind === "drill" && results().some(({ lesson }) => lesson === stop.id);
-  return !isDone(stop) && !wasTried;
+  const skipped = stops.findIndex((stop) => stop.id === after && !isDone(stop));
+  return stops.slice(skipped + 1).find((stop) => !isDone(stop));
 }

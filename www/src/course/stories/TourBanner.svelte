@@ -6,19 +6,18 @@
   import type { Card } from "./cards";
   import Cover from "./Cover.svelte";
 
-  type Props = { card: Card; href?: string; startsCourse?: boolean };
-  let { card, href = card.route, startsCourse = false }: Props = $props();
+  /** With an `action` for its button, it is the main link of the course. */
+  type Props = { card: Card; href?: string; action?: string };
+  let { card, href = card.route, action }: Props = $props();
 
   const COVER_COUNT = 4;
 
   const { title, note } = $derived(card[currentLanguage()]);
-  const action = $derived.by(() => {
-    if (startsCourse) return t("course.start");
-    return t(seenStories().includes(card.scenario) ? "gallery.watchAgain" : "gallery.watch");
-  });
+  const isSeen = $derived(seenStories().includes(card.scenario));
+  const label = $derived(action ?? t(isSeen ? "gallery.watchAgain" : "gallery.watch"));
 </script>
 
-<a {href} data-continue={startsCourse || undefined}>
+<a {href} data-continue={action !== undefined || undefined}>
   <div>
     <h2>{title}</h2>
     <p>{note}</p>
@@ -30,7 +29,7 @@
       </div>
     {/each}
   </div>
-  <span class="button large">{action}<Icon name="arrow" /></span>
+  <span class="button large">{label}<Icon name="arrow" /></span>
 </a>
 
 <style>

@@ -204,7 +204,9 @@
     if (isIn("dialog, [role=dialog], [role=menu]")) return;
     const isPageKey = key.startsWith("Page");
     if (!isPageKey && isIn("input, textarea, select")) return;
-    const usesArrows = isIn("[role=tab]:focus-visible, [data-sweep] [role=slider]");
+    const usesArrows = isIn(
+      ":is([role=tab], [data-answer]):focus-visible, [data-sweep] [role=slider]",
+    );
     if (key.startsWith("Arrow") && (trial !== null || usesArrows)) return;
 
     event.preventDefault();
