@@ -88,7 +88,7 @@ impl EventLogger {
             | Event::NotificationReceived { .. }
             | Event::QuorumReached { .. }
             | Event::Elected { .. } => {
-                match self.election.describe(now, event, &voters(endpoint)) {
+                match self.election.describe(now, event, &endpoint.membership().quorums()) {
                     Some(Line::Start(line)) => info!("{line}"),
                     Some(Line::Notification(line)) => info!("{line}"),
                     Some(Line::Result(line)) => info!("{line}"),

@@ -20,6 +20,7 @@ mod tests;
 use std::collections::BTreeMap;
 
 use zablab_core::limits::{FINALIZE_WAIT_MS, SERVERS_MAX};
+use zablab_core::quorum::Quorums;
 use zablab_core::trace::{Event, VoteOutcome, VoteReason};
 use zablab_core::types::{MonoTime, ServerId};
 use zablab_core::wire::election::{PeerState, Vote};
@@ -82,17 +83,19 @@ impl ElectionLog {
         ElectionLog { me, election: None, received: BTreeMap::new() }
     }
 
-    /// Returns the line for an event, if any. `voters` are those of this server's configuration.
-    pub fn describe(&mut self, now: MonoTime, event: &Event, voters: &[ServerId]) -> Option<Line> {
+    /// Returns the line for an event, if any. `quorums` are those of this server's configuration.
+    pub fn describe(&mut self, now: MonoTime, event: &Event, quorums: &Quorums) -> Option<Line> {
         match (event, &mut self.election) {
             (&Event::VoteChanged { vote, reason: VoteReason::OwnVote }, _) => {
                 return Some(Line::Start(self.start(now, vote)));
             }
             (&Event::NotificationReceived { from, state, vote, verdict }, _) => {
                 let notification = Notification { state, vote, verdict };
-                return self.receive(from, notification, voters).map(Line::Notification);
+                return self.receive(from, notification, quorums).map(Line::Notification);
             }
-            (Event::Elected { vote }, _) => return self.finish(now, vote).map(Line::Result),
+            (Event::Elected { vote }, _) => {
+                return self.finish(now, vote, quorums).map(Line::Result);
+            }
             (&Event::VoteChanged { vote, reason }, Some(election)) => {
                 election.replaced = std::mem::replace(&mut election.proposal, vote);
                 if reason == VoteReason::Round {
@@ -159,7 +162,7 @@ impl ElectionLog {
         format!("looking for a leader, round {round}: this server {own_vote}{history}")
     }
 
-    fn receive(&mut self, from: ServerId, it: Notification, voters: &[ServerId]) -> Option<String> {
+    fn receive(&mut self, from: ServerId, it: Notification, quorums: &Quorums) -> Option<String> {
         let quorum = self.election.as_mut().and_then(|election| election.count(&it)).map(|ids| {
             let ids = list(&ids);
             format!("quorum {{{ids}}} agrees, waiting {FINALIZE_WAIT_MS} ms for a better vote")
@@ -167,7 +170,7 @@ impl ElectionLog {
 
         // Any host can connect under a new id.
         if self.received.len() > SERVERS_MAX {
-            self.received.retain(|peer, _| voters.contains(peer));
+            self.received.retain(|peer, _| quorums.is_voter(*peer));
         }
         // This server counts its own vote like a notification.
         if from == self.me || self.received.insert(from, it) == Some(it) {
@@ -181,12 +184,12 @@ impl ElectionLog {
             vote.election_epoch,
             candidate(&vote),
             history(state, &vote),
-            self.describe_effect(from, &it, voters),
+            self.describe_effect(from, &it, quorums),
             quorum.map(|quorum| format!("; {quorum}")).unwrap_or_default()
         ))
     }
 
-    fn describe_effect(&self, from: ServerId, it: &Notification, voters: &[ServerId]) -> String {
+    fn describe_effect(&self, from: ServerId, it: &Notification, quorums: &Quorums) -> String {
         let Notification { vote, verdict, .. } = it;
         let Some(Election { own, proposal, replaced, .. }) = &self.election else {
             return match verdict {
@@ -194,6 +197,7 @@ impl ElectionLog {
                 _ => "ignored, because the election is over".into(),
             };
         };
+        let beats = |winner, loser| beats(winner, loser, quorums);
         match verdict {
             VoteOutcome::Adopted(_) => format!("adopted, {}", beats(vote, replaced)),
             VoteOutcome::Kept(VoteReason::Equal) => "same vote as this server".into(),
@@ -208,10 +212,10 @@ impl ElectionLog {
                 format!("not counted, answered with round {}", proposal.election_epoch)
             }
             VoteOutcome::NotVoter => {
-                let unlisted = if voters.contains(&from) { vote.leader } else { from };
+                let unlisted = if quorums.is_voter(from) { vote.leader } else { from };
                 format!(
                     "not counted, server {unlisted} is not among the voters {{{}}}",
-                    list(voters)
+                    list(&Vec::from_iter(quorums.voters()))
                 )
             }
             VoteOutcome::OutOfElection => "counted for an existing leader".into(),
@@ -220,7 +224,7 @@ impl ElectionLog {
         }
     }
 
-    fn finish(&mut self, now: MonoTime, winner: &Vote) -> Option<String> {
+    fn finish(&mut self, now: MonoTime, winner: &Vote, quorums: &Quorums) -> Option<String> {
         self.received.clear();
         let Election { began, candidates, is_joining, .. } = self.election.take()?;
         let leader = winner.leader;
@@ -234,7 +238,7 @@ impl ElectionLog {
 
         let losers = candidates.values().filter(|vote| vote.leader != leader);
         let mut reasons: String =
-            losers.map(|loser| format!("; {}", beats(winner, loser))).collect();
+            losers.map(|loser| format!("; {}", beats(winner, loser, quorums))).collect();
         if reasons.is_empty() {
             reasons = "; this server heard of no other candidate in that round".into();
         }
@@ -250,7 +254,10 @@ impl Election {
     /// Records a notification, and returns the quorum that it has completed, if any.
     fn count(&mut self, notification: &Notification) -> Option<Vec<ServerId>> {
         match notification.verdict {
-            VoteOutcome::Adopted(_) | VoteOutcome::Kept(_) | VoteOutcome::JoinedRound => {
+            VoteOutcome::Adopted(_)
+            | VoteOutcome::Kept(_)
+            | VoteOutcome::JoinedRound
+            | VoteOutcome::Noted => {
                 self.add_candidate(notification.vote);
                 self.is_joining = false;
             }
@@ -268,12 +275,18 @@ impl Election {
 }
 
 /// Names the first field in which `winner` is ahead of `loser`, in the order of the comparison.
-fn beats(winner: &Vote, loser: &Vote) -> String {
+fn beats(winner: &Vote, loser: &Vote, quorums: &Quorums) -> String {
     let a = winner;
     let b = loser;
     let field = if !b.leader.is_valid() {
         return "the first candidate".into();
     } else if (a.peer_epoch, a.zxid, a.leader) < (b.peer_epoch, b.zxid, b.leader) {
+        if quorums.is_electable(b.leader) {
+            return format!(
+                "server {} was chosen without the vote for server {}",
+                a.leader, b.leader
+            );
+        }
         format!("weight (server {} has weight 0)", b.leader)
     } else if a.peer_epoch != b.peer_epoch {
         format!("epoch ({} > {})", a.peer_epoch, b.peer_epoch)

@@ -4,7 +4,7 @@ use zablab_core::election::fast::FastElection;
 use zablab_core::election::{ElectionEffect, PeerVote};
 use zablab_core::injected_bugs::Bugs;
 use zablab_core::process::{Effect, Output};
-use zablab_core::quorum::Quorums;
+use zablab_core::quorum::{GroupId, VoterWeight};
 use zablab_core::types::{ElectionEpoch, Epoch, Zxid};
 
 use super::*;
@@ -79,7 +79,7 @@ impl Server {
         }
         for event in self.out.events.drain(..) {
             if let Some(Line::Start(line) | Line::Notification(line) | Line::Result(line)) =
-                self.log.describe(self.now, &event, &VOTERS)
+                self.log.describe(self.now, &event, &Quorums::majority(VOTERS))
             {
                 lines.push(line);
             }
@@ -141,9 +141,15 @@ fn votes_of_other_rounds_and_of_unlisted_servers_are_explained() {
 }
 
 #[test]
-fn a_better_history_loses_only_by_weight() {
-    let line = beats(&vote(1, 1, 1, 1), &vote(3, 1, 1, 9));
-    assert_eq!(line, "server 1 beats server 3 by weight (server 3 has weight 0)");
+fn a_weight_is_named_only_if_it_is_0() {
+    let line = |weight_of_3| {
+        let weight = |sid| if sid == ServerId(3) { weight_of_3 } else { 1 };
+        let voters =
+            VOTERS.map(|sid| (sid, VoterWeight { group: GroupId(1), weight: weight(sid) }));
+        beats(&vote(1, 1, 1, 1), &vote(3, 1, 1, 9), &Quorums::new(voters.into_iter().collect()))
+    };
+    assert_eq!(line(0), "server 1 beats server 3 by weight (server 3 has weight 0)");
+    assert_eq!(line(1), "server 1 was chosen without the vote for server 3");
 }
 
 #[test]
