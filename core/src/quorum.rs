@@ -98,6 +98,17 @@ impl Quorums {
         }
     }
 
+    /// Returns whether `servers` form a quorum of the active configuration or of the proposed one,
+    /// and so may have committed a transaction.
+    pub fn is_either_quorum(
+        &self,
+        bugs: Bugs,
+        servers: impl Iterator<Item = ServerId> + Clone,
+    ) -> bool {
+        self.is_active_quorum(bugs, servers.clone())
+            || self.next().is_some_and(|next| next.is_active_quorum(bugs, servers))
+    }
+
     /// Returns whether `servers` form a quorum of the active configuration alone. This suffices for
     /// joining an established leader.
     pub(crate) fn is_active_quorum(

@@ -36,7 +36,8 @@ impl Standalone {
         let sessions = SessionTracker::new(config.tick_time_ms, known, ctx.now.mono);
         let reaper = Reaper::new(config.reaper, ctx.now.mono);
         let last = database.last_zxid;
-        let pipeline = Pipeline::new(database.clone(), last, sessions, config.features, reaper);
+        let pipeline =
+            Pipeline::new(database.clone(), last, sessions, config.request_features(), reaper);
         ctx.clients.start_serving();
         Standalone { pipeline, syncs: PendingSyncs::default(), overflow: None }
     }

@@ -147,4 +147,10 @@ impl LogRecord {
     pub fn zxid(&self) -> Zxid {
         self.header.zxid
     }
+
+    /// Returns whether this is the empty transaction with which a leader confirms a sync: an error
+    /// transaction without an error or a session.
+    pub(crate) fn is_noop(&self) -> bool {
+        self.header.session == SessionId(0) && matches!(self.txn, Txn::Error(0))
+    }
 }

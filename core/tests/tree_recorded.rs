@@ -29,6 +29,7 @@ const RULES: FeatureFlags = FeatureFlags {
     digest_alg: zablab_core::config::DigestAlg::SHA1,
     multi_address: false,
     accepts_hashed_passwords: false,
+    has_open_quotas: false,
 };
 
 fn vector(name: &str) -> PathBuf {

@@ -204,6 +204,9 @@ pub struct FeatureFlags {
     /// Whether `addauth digest` accepts the hash that a recording has in place of a password. Only
     /// replays set this.
     pub accepts_hashed_passwords: bool,
+    /// Whether changing an enforced quota needs no permission on its subtree. Only stored runs
+    /// have this.
+    pub has_open_quotas: bool,
 }
 
 /// Settings for local and read-only sessions. Must be the same on all servers.

@@ -6,7 +6,7 @@
 
 mod deadlines;
 
-use super::{Config, DefaultsRevision, Revision};
+use super::{Config, DefaultsRevision, FeatureFlags, Revision};
 
 impl Revision {
     /// Returns whether elections, reported zxids, synchronization modes and timeouts are those of
@@ -27,5 +27,10 @@ impl Config {
     /// protocol revision before 4.
     pub fn has_first_defaults_revision(&self) -> bool {
         self.precautions.revision == DefaultsRevision::First || !self.revision.matches_zookeeper()
+    }
+
+    /// Returns the flags with which writes are validated. In 0.7.0, any client could set a quota.
+    pub(crate) fn request_features(&self) -> FeatureFlags {
+        FeatureFlags { has_open_quotas: self.has_first_defaults_revision(), ..self.features }
     }
 }

@@ -20,6 +20,8 @@
 mod empty_voter;
 mod old_revisions;
 
+pub(crate) use empty_voter::EmptyVoter;
+
 use alloc::vec::Vec;
 use core::cmp::Ordering;
 
@@ -50,8 +52,6 @@ pub struct FastElection {
     votes: Votes,
     /// How long to wait for a notification before resending the proposal (`notTimeout`).
     interval_ms: u64,
-    /// Whether the rule of `empty_voter` applies. Never with ZooKeeper's defaults.
-    waits_for_all: bool,
 }
 
 impl FastElection {
@@ -66,7 +66,7 @@ impl FastElection {
     ) -> FastElection {
         let interval_ms = NOTIFICATION_INTERVAL_MIN_MS;
         let votes = Votes::start(own, now.plus_ms(interval_ms), out);
-        FastElection { me, quorums, own, votes, interval_ms, waits_for_all: false }
+        FastElection { me, quorums, own, votes, interval_ms }
     }
 
     /// Processes a notification from `from`, which may be this server.
@@ -81,10 +81,6 @@ impl FastElection {
         let mut ctx = VoteContext { bugs, now, effects: Vec::new(), out };
         let PeerVote { state, vote } = ballot;
 
-        if self.waits_for_all && self.quorums.is_voter(from) {
-            self.replace_vote(&ctx, from, ballot);
-        }
-
         // Only a voter counts toward a quorum, and only a voter can lead.
         if !self.quorums.is_voter(from) || !self.quorums.is_voter(vote.leader) {
             return ctx.finish(from, ballot, VoteOutcome::NotVoter);
@@ -95,7 +91,6 @@ impl FastElection {
         self.restart_timer(&mut ctx, &vote);
 
         let outcome = match state {
-            _ if self.is_for_lost_history(&vote) => VoteOutcome::Ignored,
             PeerState::Looking => self.on_looking_vote(&mut ctx, from, vote),
             // The wait continues, so this vote is no better than the proposal.
             PeerState::Following | PeerState::Leading if self.is_finalizing() => {
@@ -134,9 +129,6 @@ impl FastElection {
         }
 
         let outcome = self.count_vote(ctx, from, vote);
-        if self.waits_for_all {
-            self.adopt_if_all_are_heard(ctx);
-        }
         self.start_finalize_wait_if_quorum(ctx);
         outcome
     }
@@ -147,8 +139,6 @@ impl FastElection {
         let outcome = if vote.election_epoch > self.round() {
             self.join_round(ctx, vote);
             VoteOutcome::JoinedRound
-        } else if self.waits_for_all && from != self.me {
-            VoteOutcome::Noted
         } else if order.is_gt() {
             self.votes.propose(ctx, vote, reason);
             VoteOutcome::Adopted(reason)
@@ -169,7 +159,7 @@ impl FastElection {
         // A vote adopted in the old round is discarded too, since its candidate may have failed.
         // `vote` therefore competes with this server's initial vote.
         let (order, _) = self.compare(ctx.bugs, &vote, &self.own);
-        let best = if order.is_gt() && !self.waits_for_all { vote } else { self.own };
+        let best = if order.is_gt() { vote } else { self.own };
         self.votes.propose(ctx, best, VoteReason::Round);
     }
 
@@ -178,9 +168,6 @@ impl FastElection {
     fn start_finalize_wait_if_quorum(&mut self, ctx: &mut VoteContext) {
         let voters = self.agreeing_voters();
         if !self.quorums.is_quorum(ctx.bugs, voters.iter().copied()) {
-            return;
-        }
-        if !self.may_support(ctx.bugs, &self.votes.proposal) {
             return;
         }
         if ctx.bugs.has(Bug::NoFinalizeWait) {
@@ -209,14 +196,10 @@ impl FastElection {
         // The quorum can form in two ways:
         // - The sender has just finished this round, and servers that are still LOOKING count too.
         // - This server is late, and a quorum already leads or follows.
-        let won_this_round = is_this_round
-            && self.may_support(ctx.bugs, &ballot.vote)
-            && self.can_join(ctx.bugs, &self.votes.received, &ballot);
+        let won_this_round =
+            is_this_round && self.can_join(ctx.bugs, &self.votes.received, &ballot);
         if won_this_round || self.can_join(ctx.bugs, &self.votes.out_of_election, &ballot) {
             self.votes.elect(ctx, ballot.vote);
-        } else if self.waits_for_all {
-            self.adopt_if_all_are_heard(ctx);
-            self.start_finalize_wait_if_quorum(ctx);
         }
         VoteOutcome::OutOfElection
     }

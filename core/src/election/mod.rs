@@ -12,7 +12,7 @@
 //! | Adopt a better vote | `fast.rs` | `count_vote` |
 //! | End the election | `fast.rs` | `start_finalize_wait_if_quorum`, `restart_timer`, `on_timer` |
 //! | Join an established leader | `fast.rs` | `on_established_vote`, `can_join` |
-//! | Wait for all voters while empty | `fast/empty_voter.rs` | `may_support` |
+//! | Hold votes back while empty | `fast/empty_voter.rs` | `awaited_voters`, `intercept` |
 
 pub(crate) mod auth_fast;
 mod bugs;
@@ -50,6 +50,8 @@ pub enum ElectionEffect {
     SendToAll,
     /// Send the current proposal to a server that is in an older round.
     SendTo(ServerId),
+    /// Send the current proposal with the previous round, which makes a server repeat its vote.
+    AskAgain(ServerId),
     /// The notification interval expired: resend the proposal, or reconnect if nothing was
     /// delivered.
     Nudge,

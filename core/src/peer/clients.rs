@@ -80,12 +80,11 @@ impl Peer {
     /// Revalidates a session locally on a leader or standalone server, or forwards it to the
     /// leader.
     fn revalidate(&mut self, ctx: &mut Context, request: &RevalidateRequest) {
-        if let RoleState::Learning(learner) = &mut self.role {
-            return learner.revalidate(ctx, request);
-        }
-
         if !self.can_confirm_session(ctx, request.timeout_ms) {
             return ctx.clients.refuse_revalidation(request.session, ctx.out);
+        }
+        if let RoleState::Learning(learner) = &mut self.role {
+            return learner.revalidate(ctx, request);
         }
 
         let Some(sessions) = self.session_tracker() else { return };

@@ -3,7 +3,7 @@
 //! The algorithms in [`crate::election`] make the decisions, and [`super::election_port`] carries
 //! the messages. Source: ZooKeeper's `QuorumPeer.run`.
 //!
-//! `dropped_votes` and the `*_before_revision_4` calls only reproduce old revisions.
+//! `dropped_votes`, `waits_for_all` and the `*_before_revision_4` calls only serve old revisions.
 
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
@@ -20,7 +20,7 @@ use crate::election::{Election, ElectionEffect, PeerVote};
 use crate::process::Effect;
 use crate::server::Context;
 use crate::trace::{Event, Phase, Role, VoteOutcome};
-use crate::types::{Epoch, ServerId};
+use crate::types::{ElectionEpoch, Epoch, ServerId};
 use crate::wire::datagram::PollMessage;
 use crate::wire::election::{PeerState, Vote};
 use crate::zab::leader::Leader;
@@ -67,6 +67,7 @@ impl Peer {
         ctx.milestone(Event::RoleChanged { role: Role::Looking, leader: None });
         ctx.milestone(Event::PhaseEntered { phase: Phase::Election });
 
+        self.forget_empty_voter(ctx);
         let own = self.initial_vote(ctx);
         self.role = RoleState::Looking(start_algorithm(ctx, own));
         *ctx.vote = Some(own);
@@ -108,7 +109,7 @@ impl Peer {
         ballot: PeerVote,
     ) -> Vec<ElectionEffect> {
         let now = ctx.now.mono;
-        self.notice_history(ctx, &ballot.vote);
+        self.observe_vote(ctx, &ballot.vote);
         match &mut self.role {
             RoleState::Looking(Election::Fast(election)) => {
                 // A server that may have lost its data does not vote, because it may have forgotten
@@ -117,13 +118,29 @@ impl Peer {
                     trace_vote(ctx, from, ballot, VoteOutcome::Ignored);
                     return Vec::new();
                 }
+                let waits_for_all =
+                    old_revisions::waits_for_all_voters(ctx.config, &self.empty_voter);
                 if old_revisions::elects_without_final_wait(ctx) {
-                    return self.dropped_votes.on_notification(ctx, election, from, ballot);
+                    return self.dropped_votes.on_notification(
+                        ctx,
+                        election,
+                        from,
+                        ballot,
+                        waits_for_all,
+                    );
                 }
                 if ballot.state == PeerState::Leading {
                     ctx.handover.leader_retries.record_reply(now, from);
                 }
-                election.on_notification(ctx.store.bugs, now, from, ballot, ctx.out)
+
+                let bugs = ctx.store.bugs;
+                if waits_for_all {
+                    election.on_notification_waiting_for_all(bugs, now, from, ballot, ctx.out)
+                } else if ctx.is_empty_voter() {
+                    self.empty_voter.on_notification(election, bugs, now, (from, ballot), ctx.out)
+                } else {
+                    election.on_notification(bugs, now, from, ballot, ctx.out)
+                }
             }
             RoleState::Looking(Election::Pushing(election)) => {
                 election.on_notification(ctx.store.bugs, now, from, ballot, ctx.out)
@@ -200,12 +217,17 @@ impl Peer {
                     }
                 }
                 ElectionEffect::SendTo(sid) => self.notify(ctx, sid, proposal),
+                ElectionEffect::AskAgain(sid) => {
+                    let election_epoch = ElectionEpoch(self.round.0.saturating_sub(1));
+                    self.notify(ctx, sid, Vote { election_epoch, ..proposal });
+                }
                 // No quorum has agreed in time. If no peer has even received the vote, connections
                 // are missing and resending it would not help.
                 ElectionEffect::Nudge => {
-                    self.report_awaited_voters(ctx);
+                    let requests = self.remind_of_awaited_voters(ctx);
                     if self.has_delivered() {
                         effects.push_front(ElectionEffect::SendToAll);
+                        effects.extend(requests);
                     } else {
                         self.connect_all(ctx);
                     }
@@ -277,12 +299,7 @@ impl Peer {
     /// Returns the role in which this server joins the leader in `vote`. An empty voter that may
     /// not support that leader first synchronizes as an observer.
     fn role_under(&self, ctx: &Context, vote: &Vote) -> PeerRole {
-        match &self.role {
-            RoleState::Looking(Election::Fast(it)) if !it.may_support(ctx.store.bugs, vote) => {
-                PeerRole::Observer
-            }
-            _ => ctx.effective_role(),
-        }
+        if self.may_support(ctx, vote) { ctx.effective_role() } else { PeerRole::Observer }
     }
 
     /// Starts leading, or learning from the leader in `vote`. Either role begins with discovery.

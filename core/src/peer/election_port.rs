@@ -142,6 +142,7 @@ impl Peer {
         // ZooKeeper reports the round -1 under a designated leader (`QuorumPeer.updateVote`).
         let round = notification.vote.election_epoch.0.cast_signed().max(0).cast_unsigned();
         let vote = Vote { election_epoch: ElectionEpoch(round), ..notification.vote };
+        self.observe_notification(ctx, from, conn);
         self.on_vote(ctx, from, PeerVote { state: notification.state, vote });
 
         self.answer_non_voter(ctx, from, notification);

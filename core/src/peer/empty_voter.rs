@@ -1,59 +1,84 @@
-//! Decides when a voter waits for all others, see `election::fast::empty_voter`.
+//! Decides when a server counts as empty, and applies [`EmptyVoter`] to its elections.
 
 use alloc::vec::Vec;
 
-use super::{Peer, RoleState};
-use crate::election::Election;
+use super::{Peer, RoleState, old_revisions};
+use crate::config::Config;
+use crate::election::fast::EmptyVoter;
+use crate::election::{Election, ElectionEffect};
 use crate::injected_bugs::Bugs;
 use crate::server::Context;
 use crate::trace::Event;
-use crate::types::{Epoch, ServerId};
+use crate::types::{ConnId, Epoch, ServerId};
 use crate::wire::election::Vote;
 
 impl Context<'_> {
-    /// Returns whether this voter may have had a history that it lacks now.
-    pub(super) fn waits_for_all_voters(&self) -> bool {
-        self.handover.has_seen_history && self.is_empty_voter()
-    }
-
-    /// A voter counts as empty until it has completed a synchronization, and may thus have a part
-    /// of a leader's history.
-    fn is_empty_voter(&self) -> bool {
+    /// Returns whether this server may have lost a history, and must allow for that. It counts as
+    /// empty until it has completed a synchronization, and may thus have a part of a history.
+    pub(super) fn is_empty_member(&self) -> bool {
         self.config.precautions.waits_if_empty
-            && self.members.is_voter()
             && self.store.epochs().current == Epoch(0)
             && !self.store.has_only_run_standalone()
+    }
+
+    /// Returns whether [`EmptyVoter`] applies to this server's elections.
+    pub(super) fn is_empty_voter(&self) -> bool {
+        self.is_empty_member() && self.members.is_voter()
     }
 }
 
 impl Peer {
-    /// Starts to wait for all voters, if this one is empty and `vote` shows that a history exists.
-    pub(super) fn notice_history(&mut self, ctx: &mut Context, vote: &Vote) {
-        // A vote without a candidate, and that of an abstaining ZooKeeper server, are negative.
-        let has_history = vote.leader.is_valid()
-            && vote.zxid.to_wire() >= 0
-            && (vote.zxid.to_wire() > 0 || vote.peer_epoch > Epoch(0));
-        ctx.handover.has_seen_history |= has_history && ctx.is_empty_voter();
-
-        if ctx.waits_for_all_voters()
-            && let RoleState::Looking(Election::Fast(election)) = &mut self.role
-        {
-            election.wait_for_all_voters();
-            self.end_read_only(ctx);
+    /// Forgets what an empty voter has learned, once this server is none.
+    pub(super) fn forget_empty_voter(&mut self, ctx: &Context) {
+        if !ctx.is_empty_voter() {
+            self.empty_voter = EmptyVoter::default();
         }
+    }
+
+    /// Tells an empty voter of a notification that has arrived on `conn`, in any role.
+    pub(super) fn observe_notification(&mut self, ctx: &Context, from: ServerId, conn: ConnId) {
+        if ctx.is_empty_voter() && ctx.members.quorums().is_voter(from) {
+            self.empty_voter.on_arrival(from, conn);
+        }
+    }
+
+    /// Tells an empty voter of a vote, which may be its own, in any role.
+    pub(super) fn observe_vote(&mut self, ctx: &mut Context, vote: &Vote) {
+        if ctx.is_empty_voter() {
+            self.empty_voter.notice_history(vote);
+            self.end_read_only_if_waiting_for_all(ctx);
+        }
+    }
+
+    /// Returns whether this server may count toward a quorum for the elected `vote`.
+    pub(super) fn may_support(&self, ctx: &Context, vote: &Vote) -> bool {
+        let RoleState::Looking(Election::Fast(election)) = &self.role else { return true };
+        if old_revisions::waits_for_all_voters(ctx.config, &self.empty_voter) {
+            return election.is_best_of_all(ctx.store.bugs, vote);
+        }
+        self.empty_voter.may_support(election, ctx.store.bugs, vote)
     }
 
     /// Returns the voters for which this empty voter waits.
-    pub(super) fn awaited_voters(&self, bugs: Bugs) -> Vec<ServerId> {
+    pub(super) fn awaited_voters(&self, config: &Config, bugs: Bugs) -> Vec<ServerId> {
         let RoleState::Looking(Election::Fast(election)) = &self.role else { return Vec::new() };
-        election.awaited_voters(bugs)
+        if old_revisions::waits_for_all_voters(config, &self.empty_voter) {
+            return election.unheard_voters(bugs);
+        }
+        self.empty_voter.awaited_voters(election, bugs, election.round())
     }
 
-    /// Reports the awaited voters, if there are any.
-    pub(super) fn report_awaited_voters(&self, ctx: &mut Context) {
-        let voters = self.awaited_voters(ctx.store.bugs);
+    /// Reports the awaited voters, if there are any, and returns the requests for their votes.
+    pub(super) fn remind_of_awaited_voters(&self, ctx: &mut Context) -> Vec<ElectionEffect> {
+        let voters = self.awaited_voters(ctx.config, ctx.store.bugs);
         if !voters.is_empty() {
             ctx.milestone(Event::VotersAwaited { voters });
         }
+
+        let RoleState::Looking(Election::Fast(election)) = &self.role else { return Vec::new() };
+        if old_revisions::waits_for_all_voters(ctx.config, &self.empty_voter) {
+            return Vec::new();
+        }
+        self.empty_voter.ask_again(election, ctx.store.bugs)
     }
 }

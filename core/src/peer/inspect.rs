@@ -41,7 +41,7 @@ impl Peer {
             vote: server.vote,
             tally,
             out_of_election,
-            awaited_voters: self.awaited_voters(store.bugs),
+            awaited_voters: self.awaited_voters(&server.config, store.bugs),
             last_logged: store.last_logged(),
             last_durable: store.last_durable(),
             last_applied,

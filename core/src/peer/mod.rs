@@ -31,6 +31,7 @@ use self::election_port::ElectionTransport;
 use self::old_revisions::DroppedVotes;
 use self::pause::Resumption;
 use crate::config::Config;
+use crate::election::fast::EmptyVoter;
 use crate::election::{Election, PeerVote};
 use crate::injected_bugs::Bug;
 use crate::process::{Effect, PortKind};
@@ -53,6 +54,8 @@ pub struct Peer {
     pub(crate) round: ElectionEpoch,
     /// Used only by old revisions, see [`DroppedVotes`].
     dropped_votes: DroppedVotes,
+    /// What this server has learned as an empty voter. Always empty with ZooKeeper's defaults.
+    empty_voter: EmptyVoter,
     /// When to enter read-only mode if the election has not ended by then.
     read_only_at: Option<MonoTime>,
     /// Used only by old revisions: the votes that arrived while this server was settling.
@@ -98,6 +101,7 @@ impl Peer {
             transport: ElectionTransport::new(&server.config, server.members.membership()),
             round: ElectionEpoch(0),
             dropped_votes: DroppedVotes::default(),
+            empty_voter: EmptyVoter::default(),
             read_only_at: None,
             queued_votes: VecDeque::new(),
             last_input_at: MonoTime(0),
@@ -239,6 +243,7 @@ impl Peer {
             self.read_only_at,
             server.clients.deadline(),
             self.contact_deadline(server),
+            self.pause_check_deadline(config),
         ];
         deadlines.into_iter().fold(None, earlier)
     }

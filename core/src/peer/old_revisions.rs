@@ -1,5 +1,5 @@
-//! What a server's top-level state machine did differently before revision 4, which only stored
-//! runs and recordings use.
+//! What a server's top-level state machine did differently before revision 4, or in the first
+//! revision of the safer defaults. Only stored runs and recordings use it.
 //!
 //! Each condition here is false in a real server. The differing timeouts are in the table behind
 //! `Config::deadlines`.
@@ -15,7 +15,9 @@ pub(super) use proposed_config::{
 pub(super) use standalone_data::{refuses_sync, refuses_winner};
 
 use super::{Peer, RoleState};
-use crate::election::PeerVote;
+use crate::config::Config;
+use crate::election::fast::EmptyVoter;
+use crate::election::{Election, PeerVote};
 use crate::limits::NOTIFICATION_QUEUE_LEN;
 use crate::server::Context;
 use crate::trace::{Phase, RoleExitReason};
@@ -60,7 +62,36 @@ pub(super) fn blames_leader_for_disconnect(ctx: &Context) -> bool {
     is_before_revision_4(ctx)
 }
 
+/// An empty voter that had seen a history waited for every other voter, and counted repeated votes.
+pub(super) fn waits_for_all_voters(config: &Config, empty_voter: &EmptyVoter) -> bool {
+    config.has_first_defaults_revision() && empty_voter.has_seen_history()
+}
+
+/// An empty server entered read-only mode.
+pub(super) fn serves_empty_tree(ctx: &Context) -> bool {
+    ctx.config.has_first_defaults_revision()
+}
+
+/// A learner took any data from its leader as contact with a quorum, and revalidated a session
+/// even without contact.
+pub(super) fn trusts_any_packet(ctx: &Context) -> bool {
+    ctx.config.has_first_defaults_revision()
+}
+
+/// After a late timer, all the time since the last input counted as a pause.
+pub(super) fn counts_idle_time_as_pause(config: &Config) -> bool {
+    config.has_first_defaults_revision()
+}
+
 impl Peer {
+    /// Leaves the read-only mode of [`serves_empty_tree`] once a history has appeared.
+    pub(super) fn end_read_only_if_waiting_for_all(&mut self, ctx: &mut Context) {
+        let is_looking = matches!(self.role, RoleState::Looking(Election::Fast(_)));
+        if is_looking && waits_for_all_voters(ctx.config, &self.empty_voter) {
+            self.end_read_only(ctx);
+        }
+    }
+
     /// Returns whether a learner holds back its clients' requests, which it did one tick after it
     /// last heard from its leader. ZooKeeper answers them until syncLimit.
     pub(super) fn holds_requests_before_revision_4(&self, ctx: &Context) -> bool {

@@ -9,6 +9,7 @@
 //! unnoticed.
 
 use super::{Peer, RoleState, earlier, elapsed_ms, old_revisions};
+use crate::config::Config;
 use crate::injected_bugs::Bug;
 use crate::server::Context;
 use crate::trace::{Event, Phase, RoleExitReason};
@@ -40,6 +41,7 @@ impl Peer {
     /// input, so that the server answers no request from a tree that has gone stale.
     pub(crate) fn detect_pause(&mut self, ctx: &mut Context) {
         let paused_ms = elapsed_ms(self.last_input_at, ctx);
+        let timer = earlier(self.role_deadline(ctx.config), self.pause_check_deadline(ctx.config));
         self.last_input_at = ctx.now.mono;
 
         if self.is_leaving_role() {
@@ -48,7 +50,7 @@ impl Peer {
             }
             return;
         }
-        self.exclude_pause_from_sessions(ctx, paused_ms);
+        self.exclude_pause_from_sessions(ctx, paused_ms, timer);
         if self.may_have_waiting_input(ctx, paused_ms) {
             self.resumption.reads_until = ctx.now.mono.plus_ms(WAITING_INPUT_MS);
         }
@@ -62,19 +64,37 @@ impl Peer {
         self.on_input_gap(ctx, paused_ms);
     }
 
-    /// Postpones the expiry of all sessions by the time since the last input, if a late timer shows
-    /// that this server has not run. It could receive no heartbeat meanwhile.
-    fn exclude_pause_from_sessions(&mut self, ctx: &Context, gap_ms: u64) {
+    /// Returns when a standalone server with sessions must run, so that it notices a pause. A
+    /// leader has its half ticks for that.
+    pub(super) fn pause_check_deadline(&self, config: &Config) -> Option<MonoTime> {
+        let RoleState::Standalone(standalone) = &self.role else { return None };
+        if !config.precautions.requires_contact
+            || old_revisions::counts_idle_time_as_pause(config)
+            || standalone.pipeline.sessions.count() == 0
+        {
+            return None;
+        }
+        Some(self.last_input_at.plus_ms(config.half_tick_ms()))
+    }
+
+    /// Postpones the expiry of all sessions by the time for which this server has certainly not
+    /// run: the part of the gap since the last input in which `timer` was overdue. It could receive
+    /// no heartbeat meanwhile. The pause may have begun up to half a tick earlier.
+    fn exclude_pause_from_sessions(&mut self, ctx: &Context, gap_ms: u64, timer: Option<MonoTime>) {
         // With a very short tick, every timer would otherwise count as late.
         let slack_ms = timer_slack_ms(ctx).max(WAITING_INPUT_MS);
         if !ctx.config.precautions.requires_contact || gap_ms <= slack_ms {
             return;
         }
-        let is_late = |timer: MonoTime| ctx.now.mono > timer.plus_ms(slack_ms);
-        if self.role_deadline(ctx.config).is_some_and(is_late)
-            && let Some(sessions) = self.session_tracker()
-        {
-            sessions.postpone(gap_ms);
+        let Some(timer) = timer.filter(|it| ctx.now.mono > it.plus_ms(slack_ms)) else { return };
+
+        let paused_ms = if old_revisions::counts_idle_time_as_pause(ctx.config) {
+            gap_ms
+        } else {
+            gap_ms.min(elapsed_ms(timer, ctx))
+        };
+        if let Some(sessions) = self.session_tracker() {
+            sessions.postpone(paused_ms);
         }
     }
 

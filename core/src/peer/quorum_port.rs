@@ -45,8 +45,11 @@ impl Peer {
         conn: ConnId,
         packet: &QuorumPacket,
     ) {
-        if packet.kind == PacketKind::Ping && self.learner_for_connection(conn).is_some() {
-            self.touch_paused_sessions(ctx);
+        if self.learner_for_connection(conn).is_some() {
+            self.note_contact(ctx, packet.kind);
+            if packet.kind == PacketKind::Ping {
+                self.touch_paused_sessions(ctx);
+            }
         }
 
         let outcome = if let RoleState::Leading(leader) = &mut self.role {

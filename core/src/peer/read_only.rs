@@ -2,7 +2,7 @@
 //!
 //! Source: ZooKeeper's `QuorumPeer.run`, `ReadOnlyZooKeeperServer`.
 
-use super::Peer;
+use super::{Peer, old_revisions};
 use crate::server::Context;
 use crate::trace::Event;
 
@@ -11,7 +11,8 @@ impl Peer {
     /// data.
     pub(super) fn prepare_read_only(&mut self, ctx: &Context) {
         self.read_only_at = None;
-        if ctx.config.sessions.read_only_mode && !ctx.may_have_lost_data() {
+        let is_empty = ctx.is_empty_member() && !old_revisions::serves_empty_tree(ctx);
+        if ctx.config.sessions.read_only_mode && !is_empty && !ctx.may_have_lost_data() {
             self.read_only_at = Some(ctx.now.mono.plus_ms(ctx.config.read_only_wait_ms()));
         }
     }

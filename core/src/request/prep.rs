@@ -172,6 +172,7 @@ impl Prep<'_> {
             return Err(ErrorCode::NoChildrenForEphemerals);
         }
 
+        self.check_quota_change(&path, request.data.as_deref())?;
         let bytes = request.data.as_ref().map_or(0, Bytes::len) as i64;
         self.check_quota(&path, (1, bytes))?;
         Ok(Txn::Create(CreateTxn {
@@ -196,6 +197,7 @@ impl Prep<'_> {
 
         self.check_acl(find(self.prepared, parent)?, DELETE)?;
         let znode = find(self.prepared, path)?;
+        self.check_quota_change(path, None)?;
         next_version(znode.version, request.version)?;
         if znode.children > 0 {
             return Err(ErrorCode::NotEmpty);
@@ -207,6 +209,7 @@ impl Prep<'_> {
         self.check_session()?;
         let znode = find_valid(self.prepared, &request.path)?;
         self.check_acl(znode, WRITE)?;
+        self.check_quota_change(&request.path, request.data.as_deref())?;
 
         let bytes = request.data.as_ref().map_or(0, Bytes::len) as i64 - znode.data_len() as i64;
         self.check_quota(&request.path, (0, bytes))?;
@@ -236,6 +239,7 @@ impl Prep<'_> {
         let acl = fix_up_acl(&request.acl, self.context.auth, self.context.features)?;
         let znode = find(self.prepared, &request.path)?;
         self.check_acl(znode, ADMIN)?;
+        self.check_quota_change(&request.path, None)?;
         let version = next_version(znode.aversion, request.version)?;
         Ok(Txn::SetAcl { path: request.path.clone(), acl, version })
     }
@@ -263,6 +267,18 @@ impl Prep<'_> {
             }
         }
         Ok(())
+    }
+
+    /// Checks that a write of `data` to `path`, if that changes an enforced quota, has ADMIN where
+    /// the quota applies. The quota's own znodes are open to every client, and so would otherwise
+    /// let one block the writes to znodes that it cannot touch. ZooKeeper has no such check.
+    fn check_quota_change(&self, path: &str, data: Option<&[u8]>) -> Result<(), ErrorCode> {
+        let FeatureFlags { enforce_quota, has_open_quotas, .. } = self.context.features;
+        if !enforce_quota || has_open_quotas {
+            return Ok(());
+        }
+        let affected = self.prepared.tree.affected_by_quota_write(path, data);
+        affected.into_iter().try_for_each(|znode| self.check_acl(znode, ADMIN))
     }
 
     /// Rejects writes from a session that is being closed, so that no ephemeral can outlive it.

@@ -186,6 +186,7 @@ mod tests {
         digest_alg: crate::config::DigestAlg::SHA1,
         multi_address: false,
         accepts_hashed_passwords: false,
+        has_open_quotas: false,
         extended_types: false,
         skip_acl: false,
         enforce_quota: false,

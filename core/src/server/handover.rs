@@ -75,8 +75,6 @@ pub struct Handover {
     pub(crate) conflict: Option<Diagnostic>,
     /// The recent failures to reach a leader.
     pub(crate) leader_retries: LeaderRetries,
-    /// Whether this server has received a vote with a nonzero epoch or zxid while it was empty.
-    pub(crate) has_seen_history: bool,
     /// The departures of the current input, which may be the last of a role.
     pub(crate) departures: DepartureSet,
     /// Session touches that the previous leader may not have received.

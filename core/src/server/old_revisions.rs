@@ -1,9 +1,9 @@
-//! What the state that all roles share did differently in revisions 1 to 3, which only stored runs
-//! and recordings use.
+//! What the state that all roles share did differently in revisions 1 to 3, or in the first
+//! revision of the safer defaults. Only stored runs and recordings use it.
 //!
 //! Each condition here is false in a real server.
 
-use crate::config::Revision;
+use crate::config::{Config, Revision};
 
 /// Every server showed its clients the zxid `(e,0)` once it served epoch `e`, not only the leader.
 pub(super) fn learners_report_epoch_start(revision: Revision) -> bool {
@@ -29,6 +29,11 @@ pub(super) fn ignores_snapshot_requests(revision: Revision) -> bool {
 /// did not count toward `snapCount`.
 pub(super) fn skips_replayed_transactions(revision: Revision) -> bool {
     revision.number() < 3
+}
+
+/// The empty transaction of a sync counted toward `snapCount`.
+pub(super) fn counts_syncs(config: &Config) -> bool {
+    config.has_first_defaults_revision()
 }
 
 /// Once a configuration was proposed, even earlier proposals needed a quorum of it.

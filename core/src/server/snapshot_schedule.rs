@@ -29,6 +29,8 @@ pub(super) struct SnapshotSchedule {
     is_requested: bool,
     /// Set only in old revisions, see [`old_revisions::skips_replayed_transactions`].
     skips_replayed: bool,
+    /// Set only in old revisions, see [`old_revisions::counts_syncs`].
+    counts_syncs: bool,
 }
 
 impl SnapshotSchedule {
@@ -40,12 +42,16 @@ impl SnapshotSchedule {
             newest,
             is_requested: false,
             skips_replayed: old_revisions::skips_replayed_transactions(config.revision),
+            counts_syncs: old_revisions::counts_syncs(config),
         }
     }
 
-    /// Counts a transaction that was applied to the tree.
+    /// Counts a transaction that was applied to the tree. That of a sync counts only with its size,
+    /// so that readers do not fill the disk with snapshots of an unchanged tree.
     pub(super) fn on_applied(&mut self, record: &LogRecord) {
-        self.applied.count += 1;
+        if !record.is_noop() || self.counts_syncs {
+            self.applied.count += 1;
+        }
         self.applied.bytes += record.encoded.len() as u64;
     }
 

@@ -8,12 +8,14 @@
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-use core::fmt;
+use core::{fmt, iter};
 
 use bytes::Bytes;
 
+use super::Znode;
 use super::data_tree::DataTree;
 use super::path::{self, LIMITS, STATS, quota_root_of_limits_node, quota_root_of_stats_node};
+use crate::sorted::SortedSet;
 use crate::types::Path;
 
 /// The content of a limits or stats znode, such as `count=2,bytes=4`. The value -1 means no limit.
@@ -131,6 +133,29 @@ impl DataTree {
         count.into_iter().chain(bytes).collect()
     }
 
+    /// Returns the znodes whose quota a write of `data` to `path` changes, with one for each ACL.
+    /// There are none unless `path` is a limits or stats znode.
+    pub(crate) fn affected_by_quota_write(&self, path: &str, data: Option<&[u8]>) -> Vec<&Znode> {
+        let limited = quota_root_of_limits_node(path);
+        let Some(subtree) = limited.or(quota_root_of_stats_node(path)) else { return Vec::new() };
+        let parent = |path| Some(path::split(path)?.0);
+
+        // A subtree that does not exist yet belongs to its nearest ancestor.
+        let mut lineage = iter::successors(Some(subtree), |it| parent(it));
+        let root = lineage.find_map(|it| self.get(it));
+        // Only the innermost quota applies, so this one takes the place of an enclosing one.
+        let enclosing = parent(subtree).and_then(|it| self.find_quota_root(it));
+        let mut affected = Vec::from_iter(root);
+        affected.extend(enclosing.and_then(|it| self.get(it)));
+
+        let limits = limited.and(data).and_then(QuotaStats::parse);
+        if limits.is_some_and(|it| it.count_hard > -1 || it.bytes_hard > -1) {
+            let mut acls = SortedSet::new();
+            affected.extend(self.iter_descendants(subtree).filter(|it| acls.insert(it.acl)));
+        }
+        affected
+    }
+
     /// Updates the quota usage after a znode was created, deleted or modified.
     pub(super) fn update_usage(&mut self, path: &str, count: i64, bytes: i64) {
         let Some(subtree) = self.find_quota_root(path).cloned() else { return };
@@ -194,7 +219,7 @@ mod tests {
     use alloc::string::ToString;
 
     use super::*;
-    use crate::tree::{AclKey, Znode};
+    use crate::tree::AclKey;
     use crate::types::{WallMs, Zxid};
 
     #[test]

@@ -77,3 +77,70 @@ fn enforces_hard_quota_when_enabled() {
     assert_create(&server, "/q/b", PERSISTENT, ErrorCode::NodeExists);
     server.write(Request::Create(create("/else", PERSISTENT))).expect("path has no quota");
 }
+
+/// Returns a server that enforces quotas. `/open` has a quota, and only alice has any permission on
+/// its child `/open/app`.
+fn with_protected_subtree() -> Server {
+    let mut server = Server::with(&[
+        ("/open", PERSISTENT),
+        ("/open/app", PERSISTENT),
+        ("/open/app/public", PERSISTENT),
+        ("/zookeeper/quota/open", PERSISTENT),
+        ("/zookeeper/quota/open/zookeeper_limits", PERSISTENT),
+        ("/zookeeper/quota/open/app", PERSISTENT),
+        ("/zookeeper/quota/open/app/future", PERSISTENT),
+        ("/zookeeper/quota/open/app/public", PERSISTENT),
+    ]);
+    let acl = vec![entry("sasl", "alice")];
+    let request = SetAclRequest { path: "/open/app".into(), acl, version: -1 };
+    server.write(Request::SetAcl(request)).expect("setAcl should succeed");
+    server.features.enforce_quota = true;
+    server
+}
+
+#[track_caller]
+fn assert_only_alice_may(server: &Server, request: Request) {
+    assert_eq!(server.prep(request.clone()), error(ErrorCode::NoAuth), "{request:?}");
+    let txn = server.prep_as(&request, &[id("sasl", "alice")]);
+    assert!(!matches!(txn, Txn::Error(_)), "{request:?}: {txn:?}");
+}
+
+#[test]
+fn changing_an_enforced_quota_needs_admin_on_its_subtree() {
+    let mut server = with_protected_subtree();
+    let limits = "/zookeeper/quota/open/app/zookeeper_limits";
+    let stats = "/zookeeper/quota/open/app/zookeeper_stats";
+    for path in [limits, stats, "/zookeeper/quota/open/app/future/zookeeper_limits"] {
+        assert_only_alice_may(&server, Request::Create(create(path, PERSISTENT)));
+        assert_create(&server, path, PERSISTENT, ErrorCode::NoAuth);
+    }
+
+    server.features.enforce_quota = false;
+    for path in [limits, stats] {
+        server.write(Request::Create(create(path, PERSISTENT))).expect("as in ZooKeeper");
+    }
+    server.features.enforce_quota = true;
+    for path in [limits, stats] {
+        let acl = vec![entry("sasl", "mallory")];
+        let set_acl = SetAclRequest { path: path.into(), acl, version: -1 };
+        assert_only_alice_may(&server, Request::SetAcl(set_acl));
+        assert_only_alice_may(&server, Request::SetData(set_data(path, -1)));
+        assert_only_alice_may(&server, Request::Delete(delete(path, -1)));
+    }
+
+    // An inner quota would take `/open/app/public` out of alice's.
+    let inner = create("/zookeeper/quota/open/app/public/zookeeper_limits", PERSISTENT);
+    assert_only_alice_may(&server, Request::Create(inner));
+}
+
+#[test]
+fn a_hard_limit_needs_admin_on_every_znode_that_it_limits() {
+    let mut server = with_protected_subtree();
+    let set = |limits: &'static str| {
+        let request = set_data("/zookeeper/quota/open/zookeeper_limits", -1);
+        Request::SetData(SetDataRequest { data: Some(Bytes::from(limits)), ..request })
+    };
+    assert_only_alice_may(&server, set("countHardLimit=1"));
+    assert_only_alice_may(&server, set("byteHardLimit=0"));
+    server.write(set("count=1")).expect("a soft limit rejects no write");
+}

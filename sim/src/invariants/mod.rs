@@ -262,7 +262,7 @@ impl Checker {
     pub(crate) fn with_precautions(mut self, precautions: Precautions) -> Self {
         self.clients.set_sync_quorum(precautions.sync_quorum);
         self.replies.syncs_on_resume = precautions.syncs_on_resume;
-        self.shadow_state.waits_if_empty = precautions.waits_if_empty;
+        self.shadow_state.precautions = precautions;
         self
     }
 

@@ -8,7 +8,8 @@ mod events;
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 
-use zablab_core::config::{ElectionAlg, Ensemble, Membership};
+use zablab_core::config::{ElectionAlg, Ensemble, Membership, Precautions};
+use zablab_core::injected_bugs::Bugs;
 use zablab_core::quorum::Quorums;
 use zablab_core::sorted::SortedMap;
 use zablab_core::storage::{Recovered, Write};
@@ -18,6 +19,7 @@ use zablab_core::wire::election::Vote;
 use super::exclusion::Exclusion;
 use super::histories::{History, HistoryTree, LogConflict, hash_record};
 use super::oracle;
+use crate::simulation::old_revisions;
 
 /// The protocol-level contents of a disk.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -149,8 +151,8 @@ pub(super) struct ShadowState {
     active_config: u64,
     /// True once any server has started with a static configuration other than the initial one.
     pub(super) files_differ: bool,
-    /// True if an empty voter may wait until all voters are up.
-    pub(super) waits_if_empty: bool,
+    /// The servers' safer defaults, with which an empty voter may wait for others.
+    pub(super) precautions: Precautions,
     /// Every configuration that was proposed, by version.
     configs: SortedMap<u64, Quorums>,
     /// All histories that any log has ever held.
@@ -174,7 +176,7 @@ impl ShadowState {
             quorums,
             active_config: 0,
             files_differ: false,
-            waits_if_empty: false,
+            precautions: Precautions::default(),
             configs: SortedMap::new(),
             histories: HistoryTree::new(),
             committed: vec![History::EMPTY],
@@ -266,16 +268,26 @@ impl ShadowState {
         self.is_quorum(usable.clone()) && up.clone().all(|id| self.is_quorum_of(id, usable.clone()))
     }
 
-    /// Returns true if a server is empty, and one of its voters is not in `up` (decision 9).
+    /// Returns true if a server is empty, and a voter that is not in `up` may have the only copy of
+    /// a commit (decision 9).
     fn may_wait_for_voters(
         &self,
         id: ServerId,
         up: impl Iterator<Item = ServerId> + Clone,
     ) -> bool {
+        let is_empty = |voter| self.durable_epochs(voter).current == Epoch(0);
+        if !self.precautions.waits_if_empty || !is_empty(id) {
+            return false;
+        }
+
+        let quorums = self.quorums_of(id);
         let is_down = |voter| !up.clone().any(|it| it == voter);
-        self.waits_if_empty
-            && self.durable_epochs(id).current == Epoch(0)
-            && self.quorums_of(id).voters().any(is_down)
+        if old_revisions::waits_for_all_voters(self.precautions) {
+            return quorums.voters().any(is_down);
+        }
+        let unproven = quorums.voters().filter(|it| is_down(*it) || is_empty(*it));
+        quorums.voters().any(|it| is_down(it) && quorums.is_electable(it))
+            && quorums.is_either_quorum(Bugs::NONE, unproven)
     }
 
     pub(super) fn durable_epochs(&self, id: ServerId) -> Epochs {

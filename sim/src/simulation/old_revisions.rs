@@ -4,7 +4,7 @@
 //! behavior, and returns false for [`Revision::LATEST`]. What the servers did differently is in the
 //! core's `old_revisions` modules.
 
-use zablab_core::config::Revision;
+use zablab_core::config::{Config, DefaultsRevision, Precautions, Revision};
 use zablab_core::injected_bugs::{Bug, Bugs};
 
 /// Before revision 3, the fault model had no damaged sectors, hung disks or operator mistakes.
@@ -69,4 +69,17 @@ pub(crate) fn has_unlimited_batches(revision: Revision) -> bool {
 /// Before revision 4, a Paxos proposer starts at round 1, even if the given state has its ballots.
 pub(crate) fn proposers_forget_given_ballots(revision: Revision) -> bool {
     !revision.matches_zookeeper()
+}
+
+/// In the first revision of the safer defaults, an empty voter waited for every other voter.
+pub(crate) fn waits_for_all_voters(precautions: Precautions) -> bool {
+    precautions.revision == DefaultsRevision::First
+}
+
+/// Before protocol revision 4, the safer defaults had their first revision.
+pub(crate) fn effective_precautions(config: &Config) -> Precautions {
+    if config.has_first_defaults_revision() {
+        return Precautions { revision: DefaultsRevision::First, ..config.precautions };
+    }
+    config.precautions
 }

@@ -150,7 +150,7 @@ impl World {
             lasting_faults: LastingFaults::default(),
             checker: Checker::new(config.quorums(), TimeLimits::from_timing(&config.timing))
                 .with_election(config.timing.election)
-                .with_precautions(config.timing.precautions)
+                .with_precautions(old_revisions::effective_precautions(&config.config()))
                 .with_extended_faults(config.timing.has_extended_faults())
                 .with_forgotten_writes(old_revisions::forgets_writes_of_closed_connections(
                     config.timing.revision,

@@ -105,8 +105,9 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "`zookeeper` turns the other keys of this section off, unless they are set. Of these \
             keys, ZooKeeper has only `enforceQuota`.";
         File Word "election.wait_if_empty" Served("`on`")
-            "Once an empty voter has seen a vote with data, it helps to elect a leader only while \
-            all other voters take part. Otherwise it joins an established leader.";
+            "Once an empty voter has seen a vote with data, it helps to elect a leader only when \
+            no missing voter can have the only copy of a write. Otherwise it joins an established \
+            leader. An empty server does not enter read-only mode.";
         File Word "sync.keep_standalone_data" Served("`on`")
             "A former standalone server or sole voter stops instead of following a leader that \
             may lack its znodes.";
@@ -119,19 +120,21 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "A learner that must refuse its leader's epoch waits before it tries again.";
         File Word "sync.quorum" Served("`on`")
             "The leader commits an empty transaction before it answers `sync`, so that a deposed \
-            leader cannot answer.";
+            leader cannot answer. Waiting requests share one, which does not count toward \
+            `snapCount`.";
         File Word "session.sync_on_resume" Served("`on`")
             "A `sync` precedes the first write of a resumed session, so that the write cannot get \
             the reply to an older one with the same xid.";
         File Word "session.require_contact" Served("`on`")
-            "Disconnect a client once the leader, or the leader's quorum, has been silent for two \
-            thirds of its session timeout, and for at least one tick. A leader's own pause does \
-            not count toward session timeouts.";
+            "Disconnect a client once its server has had no sign of a quorum for two thirds of its \
+            session timeout, and for at least one tick. A leader's own pause does not count \
+            toward session timeouts.";
         File Word "session.secret_passwords" Served("`on`")
             "A standalone server derives session passwords from the file `sessionSecret` in \
             `dataDir`, and not from the session id alone.";
         Both Word "enforceQuota" Served("`true`")
-            "Reject writes that exceed a hard quota.";
+            "Reject writes that exceed a hard quota. Unlike in ZooKeeper, changing a quota then \
+            needs [ADMIN on its subtree](security.md#quotas).";
     }
     "Ensemble" {
         File Word "server.N" Served("")

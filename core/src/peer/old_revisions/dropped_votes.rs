@@ -43,6 +43,7 @@ impl DroppedVotes {
         election: &mut FastElection,
         from: ServerId,
         ballot: PeerVote,
+        waits_for_all: bool,
     ) -> Vec<ElectionEffect> {
         if is_enabled(ctx) && matches!(ballot.state, PeerState::Following | PeerState::Leading) {
             self.by.insert(from);
@@ -53,7 +54,8 @@ impl DroppedVotes {
 
         let bugs = ctx.store.bugs;
         let now = ctx.now.mono;
-        election.on_notification_before_revision_4(bugs, now, (from, ballot), was_dropped, ctx.out)
+        let rules = (was_dropped, waits_for_all);
+        election.on_notification_before_revision_4(bugs, now, (from, ballot), rules, ctx.out)
     }
 }
 

@@ -39,6 +39,10 @@ pub struct Broadcast {
     pub(super) learner_syncs: VecDeque<(Zxid, ConnId)>,
     /// Sync requests from local clients.
     pub(super) own_syncs: PendingSyncs,
+    /// The last empty transaction that was proposed for syncs.
+    pub(super) last_noop: Zxid,
+    /// Whether syncs wait for an empty transaction that has yet to be proposed.
+    pub(super) is_noop_due: bool,
     /// Set when the active configuration requires a different leader.
     pub(super) transfer: Option<LeadershipTransfer>,
     /// The proposals that the leader's own disk has yet to sync.
@@ -94,6 +98,8 @@ impl Broadcast {
             own_acks: VecDeque::new(),
             learner_syncs: VecDeque::new(),
             own_syncs: PendingSyncs::default(),
+            last_noop: Zxid::ZERO,
+            is_noop_due: false,
             transfer,
             log_backlog: LogBacklog::default(),
             waiting: VecDeque::new(),
@@ -243,6 +249,9 @@ impl Broadcast {
         if self.last_committed > before {
             self.apply_committed(ctx, learners);
         }
+        if self.last_noop <= self.last_committed {
+            self.propose_due_noop(ctx, learners);
+        }
     }
 
     /// Commits the proposal `zxid`: sends COMMIT to the followers and INFORM to the observers.
@@ -298,7 +307,7 @@ fn start_pipeline(ctx: &Context, last_zxid: Zxid) -> Pipeline {
     let database = ctx.store.database().clone();
     let reaper = Reaper::new(config.reaper, ctx.now.mono);
     let mut pipeline =
-        Pipeline::new(database, last_zxid, track_sessions(ctx), config.features, reaper)
+        Pipeline::new(database, last_zxid, track_sessions(ctx), config.request_features(), reaper)
             .with_bugs(ctx.bugs());
 
     if ctx.uses(Safeguard::TxnSizeLimit) {

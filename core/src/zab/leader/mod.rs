@@ -53,6 +53,7 @@ use broadcast::Broadcast;
 use discovery::Discovery;
 use learners::{Learners, SyncTarget};
 use synchronization::Synchronization;
+use timer::Pings;
 
 /// A server in the LEADING state.
 #[derive(Clone, Debug, Hash)]
@@ -65,6 +66,8 @@ pub struct Leader {
     next_half_tick: MonoTime,
     /// The number of half ticks so far. Every second one checks the quorum.
     half_ticks: u64,
+    /// When the learners were last pinged, and whether a later ping was withheld.
+    pings: Pings,
     /// Used only by old revisions: no session expires before this time.
     no_expiry_before: MonoTime,
 }
@@ -118,6 +121,7 @@ impl Leader {
             init_limit_ends: ctx.now.mono.plus_ms(ctx.config.init_limit_ms()),
             next_half_tick: ctx.now.mono.plus_ms(ctx.config.half_tick_ms()),
             half_ticks: 0,
+            pings: Pings::default(),
             no_expiry_before: ctx.now.mono,
         };
         // The only voter of an ensemble is a quorum by itself, and waits for no packet.

@@ -1,4 +1,5 @@
-//! What a leader did differently before revision 4, which only stored runs and recordings use.
+//! What a leader did differently before revision 4, or in the first revision of the safer
+//! defaults. Only stored runs and recordings use it.
 //!
 //! Each condition here is false in a real server. The differing timeouts are in the table behind
 //! `Config::deadlines`.
@@ -12,6 +13,16 @@ use crate::types::Zxid;
 
 fn is_before_revision_4(ctx: &Context) -> bool {
     !ctx.config.revision.matches_zookeeper()
+}
+
+/// A leader kept pinging its learners while no quorum answered.
+pub(super) fn pings_without_quorum(ctx: &Context) -> bool {
+    ctx.config.has_first_defaults_revision()
+}
+
+/// With `sync.quorum`, each sync had an empty transaction of its own.
+pub(super) fn proposes_for_each_sync(ctx: &Context) -> bool {
+    ctx.config.has_first_defaults_revision()
 }
 
 /// A reconnecting learner waited for its backoff, and for its previous connection to end.

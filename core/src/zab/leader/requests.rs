@@ -62,6 +62,10 @@ impl Broadcast {
         session: SessionCheck,
     ) -> Result<(), RoleExitReason> {
         let is_sync = request.op == OpCode::Sync;
+        if !is_sync {
+            self.propose_due_noop(ctx, learners);
+        }
+
         let proposes = !is_sync || ctx.config.precautions.sync_quorum;
         if proposes && self.is_out_of_zxids(ctx) {
             return Err(RoleExitReason::CounterUsedUp);
@@ -110,23 +114,33 @@ impl Broadcast {
         request: &Request,
         from: Option<ConnId>,
     ) {
-        // With `sync.quorum`, the request also waits for an empty transaction. Its commit proves
-        // that a quorum still follows this leader.
-        let noop_txn = if ctx.config.precautions.sync_quorum {
-            Some(self.pipeline.prepare_noop(ctx.now))
-        } else {
-            None
-        };
-        let after_zxid = self.pipeline.last_proposed();
+        // With `sync.quorum`, the request also waits for an empty transaction that is proposed
+        // after its arrival. That commit proves that a quorum still follows this leader.
+        let mut after_zxid = self.pipeline.last_proposed();
+        if ctx.config.precautions.sync_quorum {
+            after_zxid = Zxid(after_zxid.0 + 1);
+            self.is_noop_due = true;
+        }
         match from {
             Some(conn) => self.learner_syncs.push_back((after_zxid, conn)),
             None => self.own_syncs.push(after_zxid, request.session, request.cxid),
         }
 
-        if let Some(record) = noop_txn {
-            self.propose(ctx, learners, record);
+        // The syncs that arrive while one such transaction is uncommitted share the next.
+        if self.last_noop <= self.last_committed() || old_revisions::proposes_for_each_sync(ctx) {
+            self.propose_due_noop(ctx, learners);
         }
         self.release_syncs(ctx, learners);
+    }
+
+    /// Proposes the empty transaction for which syncs wait, if there is one. It has the next zxid,
+    /// so this must precede any other proposal.
+    pub(super) fn propose_due_noop(&mut self, ctx: &mut Context, learners: &mut Learners) {
+        if core::mem::take(&mut self.is_noop_due) {
+            let record = self.pipeline.prepare_noop(ctx.now);
+            self.last_noop = record.zxid();
+            self.propose(ctx, learners, record);
+        }
     }
 
     /// Turns a write into the transaction with the next zxid.

@@ -12,6 +12,15 @@ use crate::trace::RoleExitReason;
 use crate::types::{ConnId, MonoTime, ServerId, Zxid};
 use crate::zab::packet;
 
+/// The state of the pings under `session.require_contact`.
+#[derive(Clone, Copy, Debug, Default, Hash)]
+pub(super) struct Pings {
+    /// When the last ones were sent.
+    sent_at: MonoTime,
+    /// Whether no quorum had answered those at the last half tick.
+    are_withheld: bool,
+}
+
 impl Leader {
     /// Runs the timers that are due.
     ///
@@ -72,11 +81,24 @@ impl Leader {
 
         // Without writes, only the pings and their replies keep both sides from timing out. As in
         // ZooKeeper, a ping carries the last proposed zxid. It commits nothing.
-        self.learners.ping(ctx, broadcast.last_proposed());
+        self.ping_learners(ctx, broadcast.last_proposed());
 
         // A leader without a quorum can commit nothing, and the others may already have elected a
         // new one. It steps down, so that its clients stop reading stale data and reconnect.
         self.check_quorum(ctx, &live_voters)
+    }
+
+    /// Pings the learners. With `session.require_contact`, they confirm their clients' sessions on
+    /// the strength of a ping, so none is sent until a quorum has answered the previous one.
+    fn ping_learners(&mut self, ctx: &mut Context, last_proposed: Zxid) {
+        if ctx.config.precautions.requires_contact && !old_revisions::pings_without_quorum(ctx) {
+            self.pings.are_withheld = self.last_quorum_contact(ctx) < self.pings.sent_at;
+            if self.pings.are_withheld {
+                return;
+            }
+            self.pings.sent_at = ctx.now.mono;
+        }
+        self.learners.ping(ctx, last_proposed);
     }
 
     /// Pings the learner on `conn` without waiting for the next half tick.
@@ -84,6 +106,7 @@ impl Leader {
         if let Some(broadcast) = self.broadcast()
             && let Some(handler) = self.learners.handlers.get(&conn)
             && handler.is_forwarded()
+            && !self.pings.are_withheld
         {
             ctx.send(conn, handler.sid, &packet::ping(broadcast.last_proposed()));
         }
