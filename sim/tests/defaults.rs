@@ -1,9 +1,16 @@
 //! Runs the same scripts with the real server's defaults and with ZooKeeper's.
 
-use zablab_core::config::Defaults;
+use std::fs;
+
+use zablab_core::config::{Defaults, DefaultsRevision};
 use zablab_core::injected_bugs::Bugs;
+use zablab_sim::formats::zlab;
 use zablab_sim::fuzz::{self, FaultSet, FuzzParams, WIPE_VOTER};
+use zablab_sim::recorded::{self, StopReason};
+use zablab_sim::script::ast::Given;
 use zablab_sim::{runs, script};
+
+use crate::support::{read, repository};
 
 /// Returns why a script fails with these defaults, if it does.
 fn failure(text: &str, defaults: Defaults) -> Option<String> {
@@ -20,11 +27,106 @@ fn assert_prevented(text: &str, zookeepers_outcome: &str) {
     assert!(error.contains(zookeepers_outcome), "{error}");
 }
 
+/// Asserts that a script passes with the real server's defaults, and fails with those of 0.7.0.
+#[track_caller]
+fn assert_corrected(text: &str, first_outcome: &str) {
+    assert_eq!(failure(text, Defaults::Zablab), None);
+    let first = text.replacen('\n', "\ngiven defaults-revision 1\n", 1);
+    let error = failure(&first, Defaults::Zablab).expect("the first revision fails");
+    assert!(error.contains(first_outcome), "{error}");
+}
+
 #[test]
 fn an_empty_voter_does_not_elect_an_incomplete_history() {
     assert_prevented(include_str!("scripts/defaults/wiped-voter.txt"), "Z11 violated");
     assert_prevented(include_str!("scripts/defaults/wiped-leader.txt"), "Z11 violated");
     assert_prevented(include_str!("scripts/defaults/growing-at-once.txt"), "is (1,2)");
+}
+
+#[test]
+fn an_empty_voter_counts_only_current_votes() {
+    assert_corrected(include_str!("scripts/defaults/repeated-vote.txt"), "violated");
+}
+
+#[test]
+fn an_empty_voter_waits_only_to_protect_data() {
+    for script in [
+        include_str!("scripts/defaults/votes-for-lost-history.txt"),
+        include_str!("scripts/defaults/stopped-weightless-voter.txt"),
+        include_str!("scripts/defaults/one-of-four-stopped.txt"),
+    ] {
+        assert_corrected(script, "serving");
+    }
+    assert_prevented(include_str!("scripts/defaults/two-empty-of-five.txt"), "Elected");
+}
+
+#[test]
+fn an_empty_member_does_not_enter_read_only_mode() {
+    assert_corrected(include_str!("scripts/defaults/empty-read-only.txt"), "ReadOnlyBegan");
+}
+
+#[test]
+fn a_leader_without_a_quorum_confirms_no_session_through_a_learner() {
+    assert_corrected(include_str!("scripts/defaults/deposed-leaders-learners.txt"), "CONNECTED");
+    let outage = include_str!("scripts/defaults/quorum-returns.txt");
+    assert_eq!(failure(outage, Defaults::Zablab), None);
+}
+
+#[test]
+fn a_pause_extends_a_session_by_at_most_its_length() {
+    assert_corrected(include_str!("scripts/defaults/paused-standalone.txt"), "/lock");
+}
+
+#[test]
+fn waiting_syncs_share_a_transaction() {
+    assert_corrected(include_str!("scripts/defaults/shared-syncs.txt"), "last_logged");
+}
+
+#[test]
+fn syncs_cause_no_snapshot() {
+    let syncs = "c1: sync /\nrun for 1s\n".repeat(20);
+    let script = format!(
+        "zablab script 2
+        given servers 3
+        given snap-count 10
+        given established
+        c1: connect 1
+        {syncs}
+        expect last_logged(1) == (1,21) and count(SnapshotWritten server=1) == 0"
+    );
+    assert_corrected(&script, "SnapshotWritten");
+}
+
+#[test]
+fn a_stored_run_of_0_7_0_keeps_its_rules() {
+    let stored = read(repository("tests/released/237b6ca97/defaults.txt"));
+    assert_eq!(stored.lines().count(), 10);
+    for line in stored.lines() {
+        let (name, link) = line.split_once(' ').expect("a name and a link");
+        let run = zlab::from_link(link).expect("the link is valid");
+        assert!(runs::open(&run).expect("the run opens").same, "{name}");
+        assert_eq!(zlab::to_link(&run).as_deref(), Ok(link), "{name}");
+    }
+}
+
+#[test]
+fn a_recording_of_0_7_0_keeps_its_rules() {
+    let file = fs::read(repository("tests/released/237b6ca97/wiped-voter.zrec")).expect("a file");
+    let replay = recorded::replay(&file, |_| {}).expect("the recording opens");
+    assert_eq!(replay.stop.reason, StopReason::End);
+}
+
+#[test]
+fn a_new_stored_run_keeps_the_latest_rules() {
+    let text = include_str!("scripts/defaults/shared-syncs.txt");
+    for setting in ["defaults zablab", "sync-quorum on"] {
+        let text = text.replacen('\n', &format!("\ngiven {setting}\n"), 1);
+        let script = script::parse(&text).expect("the script parses");
+        let run = runs::record(&script, &runs::play(&script, true).expect("the script passes"));
+        let stored = zlab::from_link(&zlab::to_link(&run).expect("a link")).expect("a link");
+        assert_eq!(stored, run);
+        assert!(runs::open(&stored).expect("the run opens").same);
+    }
 }
 
 #[test]
@@ -100,4 +202,22 @@ fn the_fuzzer_finds_the_loss_by_a_wiped_voter_only_with_zookeepers_defaults() {
         |seed: &u64| failure(*seed, Defaults::ZooKeeper).is_some_and(|it| it.name() == "Z11");
     let seed = (1..=400).find(loses_history).expect("a schedule loses a committed transaction");
     assert_eq!(failure(seed, Defaults::Zablab), None);
+}
+
+#[test]
+fn the_fuzzer_finds_the_loss_and_the_stall_of_the_first_revision() {
+    let bugs = Bugs::default();
+    let faults: FaultSet = "wipe-voter".parse().expect("the fault name is valid");
+    let plan = |seed| FuzzParams { servers: 3, seed, bugs, faults, defaults: Defaults::Zablab };
+    let first_revision = [Given::DefaultsRevision(DefaultsRevision::First)];
+
+    // These seeds have failed, so trying them first shortens the search.
+    for (invariant, likely_seed) in [("Z11", 172), ("E5", 203)] {
+        let fails = |seed: &u64| {
+            let failure = fuzz::run_with_settings(plan(*seed), &first_revision).failure;
+            failure.is_some_and(|it| it.name() == invariant)
+        };
+        let seed = [likely_seed].into_iter().chain(1..=600).find(fails).expect(invariant);
+        assert_eq!(fuzz::run(plan(seed)).failure, None, "seed {seed}");
+    }
 }

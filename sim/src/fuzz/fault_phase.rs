@@ -39,7 +39,12 @@ pub struct FuzzReport {
 
 /// Runs one schedule to completion or to its first failure.
 pub fn run(plan: FuzzParams) -> FuzzReport {
-    run_with_filter(plan, &[], |_| true)
+    run_with_settings(plan, &[])
+}
+
+/// Runs one schedule in which `settings` override the generated configuration.
+pub fn run_with_settings(plan: FuzzParams, settings: &[Given]) -> FuzzReport {
+    run_with_filter(plan, settings, |_| true)
 }
 
 /// Runs one schedule in which `settings` override the generated configuration, and which skips the
@@ -117,6 +122,8 @@ impl FuzzRun {
         let has_other_plan = incidents.is_planned() || swarm.requires_timely_delivery();
         let mut backlogs = Backlogs::new(plan, has_other_plan);
         given.extend(backlogs.initial_config());
+        let mut voter_wipes = VoterWipes::new(plan, has_other_plan);
+        given.extend(voter_wipes.initial_config(plan.servers));
         if plan.defaults != Defaults::ZooKeeper {
             given.push(Given::Defaults(plan.defaults));
         }
@@ -136,7 +143,7 @@ impl FuzzRun {
             incidents,
             reconnects,
             backlogs,
-            voter_wipes: VoterWipes::new(plan, has_other_plan),
+            voter_wipes,
             load,
         };
         (run, given)
@@ -166,6 +173,9 @@ impl FuzzRun {
             // server.
             if let Some(step) = self.next_step() {
                 self.execution.apply(step)?;
+            }
+            if self.voter_wipes.ends_fault_phase() {
+                break;
             }
         }
         Ok(())

@@ -9,7 +9,7 @@ use zablab_core::types::{Epoch, ServerId};
 use super::execution::Execution;
 use super::remedies::Remedies;
 use super::workload::{self, Workload};
-use super::{Failure, targets};
+use super::{Failure, targets, voter_wipes};
 use crate::invariants::{NON_VOTER_JOIN_MS, TimeLimits};
 use crate::simulation::fault::{CrashOutcome, Fault};
 use crate::simulation::scheduler::Fifo;
@@ -68,6 +68,7 @@ impl Healer<'_> {
     /// Returns `false` if recovery is impossible or the step limit is hit.
     fn heal(&mut self) -> Result<bool, Failure> {
         self.repair_faults()?;
+        voter_wipes::elect_without_stopped_voters(self.execution)?;
 
         let is_converged = |healer: &Healer| is_healed(&healer.execution.world);
         let has_leader = self.run_until("the servers have no common leader", is_converged)?;

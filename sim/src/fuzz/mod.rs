@@ -37,7 +37,7 @@ use zablab_core::types::ServerId;
 pub use coverage::{Coverage, FaultSet, Kind, WIPE_VOTER};
 pub(crate) use coverage::{DATA_SIZE, unexpected_stop};
 pub use fault_names::fault_aliases;
-pub use fault_phase::{FuzzReport, run, run_with_requests};
+pub use fault_phase::{FuzzReport, run, run_with_requests, run_with_settings};
 pub(crate) use portable_step::PortableStep;
 pub use schedule::Schedule;
 pub use shrink::{ShrinkResult, shrink};
