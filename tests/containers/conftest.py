@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from engine import Project, import_image, isolate, podman, run
+from engine import BUILD_ARGUMENTS, Project, import_image, isolate, podman, run
 
 OUR_COMPOSE_FILE = Path(__file__).parents[2] / "native/packaging/container/compose.yaml"
 
@@ -24,8 +24,7 @@ def image(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
     import_image(output, "localhost/output")
     import_image(Path(os.environ["ZABLAB_BASE"]), "localhost/base")
 
-    arguments = ["BASE_IMAGE=localhost/base", "BUILD_OUTPUT=localhost/output"]
-    Project(OUR_COMPOSE_FILE).compose("build", *(f"--build-arg={it}" for it in arguments))
+    Project(OUR_COMPOSE_FILE).compose("build", *BUILD_ARGUMENTS)
     podman("tag", f"{Project.NAME}_zoo1", "localhost/zablab")
     yield "localhost/zablab"
     run("umount", "--lazy", directory)

@@ -9,6 +9,10 @@ from pathlib import Path
 
 COMMAND_TIMEOUT_S = 600
 WAIT_LIMIT_S = 60
+BUILD_ARGUMENTS = [
+    "--build-arg=BASE_IMAGE=localhost/base",
+    "--build-arg=BUILD_OUTPUT=localhost/output",
+]
 # Containers inherit the host's name servers, and each lookup would wait for one that cannot be
 # reached. Nothing listens on this address, so it refuses at once.
 NAME_SERVER = "10.99.0.53"

@@ -1,10 +1,12 @@
 //! Tests the container image's scripts without running a container. `tests/containers` runs it.
 
-use std::fs;
+use std::fs::{self, Permissions};
+use std::os::unix::fs::PermissionsExt;
 use std::process::{Command, Stdio};
 
 use zablab_harness::{
-    ChildProcess, STARTUP_TIMEOUT, TempDir, finish, free_ports, mode, root, wait_for, zablab,
+    ChildProcess, STARTUP_TIMEOUT, TempDir, capture, finish, free_ports, mode, root, wait_for,
+    zablab,
 };
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::editor::messages::{Change, EditorReply, EditorTask};
@@ -68,41 +70,104 @@ fn entrypoint_adds_a_client_port_only_if_the_server_has_none() {
     }
 }
 
-/// Runs the entrypoint with separate directories. Returns the `dataLogDir` of its `zoo.cfg`.
-fn chosen_log_dir(folder: &TempDir) -> String {
-    let mut cat = entry(folder, &["cat", "zoo.cfg"]);
-    cat.env("ZOO_DATA_DIR", folder.path().join("data")).env("ZOO_DATA_LOG_DIR", "logs");
-    let zoo_cfg = finish(&mut cat, "", STARTUP_TIMEOUT);
-    let chosen = zoo_cfg.lines().find_map(|line| line.strip_prefix("dataLogDir="));
-    chosen.expect("a dataLogDir").replace(&format!("{}/", folder.path().display()), "")
+/// The mount of a log directory, as `findmnt` prints it.
+const OWN_LAYER: &str = "/ /";
+const ANONYMOUS: &str =
+    "/logs /volumes/0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef/_data";
+const NAMED: &str = "/logs /volumes/logs/_data";
+const DATA_VOLUME: &str = "/data /volumes/data/_data";
+
+/// Directories `data` and `logs` with the given files, whose content follows a `=`.
+fn volumes(files: &str) -> TempDir {
+    let folder = TempDir::new();
+    for file in ["data/myid=1", "logs/other"].into_iter().chain(files.split_whitespace()) {
+        let (path, content) = file.split_once('=').unwrap_or((file, ""));
+        let path = folder.path().join(path);
+        fs::create_dir_all(path.parent().expect("a parent")).expect("directory is writable");
+        fs::write(path, content).expect("directory is writable");
+    }
+    folder
+}
+
+/// Runs the entrypoint as for a server. Returns the directory in which that server finds its logs,
+/// or the error.
+fn log_dir(folder: &TempDir, log_mount: &str) -> Result<String, String> {
+    let findmnt = folder.path().join("findmnt");
+    let script = format!(
+        "#!/bin/sh\ncase $* in */logs*) echo {log_mount} ;; *) echo {DATA_VOLUME} ;; esac\n"
+    );
+    fs::write(&findmnt, script).expect("directory is writable");
+    fs::set_permissions(&findmnt, Permissions::from_mode(0o755)).expect("chmod failed");
+
+    let mut start = entry(folder, &["true", "zkServer.sh", "start-foreground"]);
+    start.env("PATH", format!("{}:/usr/bin:/bin", folder.path().display()));
+    start.env("ZOO_DATA_DIR", "data").env("ZOO_DATA_LOG_DIR", "logs");
+    let started = capture(&mut start);
+    if started.code != Some(0) {
+        return Err(started.stderr);
+    }
+
+    let zoo_cfg = fs::read_to_string(folder.path().join("zoo.cfg")).expect("the file exists");
+    let configured = zoo_cfg.lines().find_map(|line| line.strip_prefix("dataLogDir="));
+    let dir = folder.path().join(configured.expect("a dataLogDir")).join("version-2");
+    let dir = dir.canonicalize().expect("the directory exists");
+    let root = folder.path().canonicalize().expect("the directory exists");
+    let dir = dir.parent().and_then(|dir| dir.strip_prefix(root).ok());
+    Ok(dir.expect("a directory of the test").display().to_string())
 }
 
 #[test]
-fn entrypoint_keeps_new_logs_with_the_data_and_existing_logs_where_they_are() {
-    for (existing, expected) in [
-        (&[][..], "data/datalog"),
-        (&["data/version-2", "data/datalog/version-2"], "data/datalog"),
-        (&["data/version-2", "logs/version-2"], "logs"),
-        // The server refuses to start without its logs.
-        (&["data/version-2"], "logs"),
+#[cfg(target_os = "linux")]
+fn entrypoint_keeps_the_logs_where_they_last() {
+    let beside = "data/datalog";
+    for (mount, files, expected) in [
+        (OWN_LAYER, "", beside),
+        (ANONYMOUS, "", beside),
+        (NAMED, "", "logs"),
+        (DATA_VOLUME, "", "logs"),
+        (ANONYMOUS, "data/version-2/snapshot.5", beside),
+        (ANONYMOUS, "data/version-2/snapshot.0 logs/version-2/other", beside),
+        (ANONYMOUS, "logs/version-2/log.1=a", beside),
+        (OWN_LAYER, "logs/version-2/log.1=a data/datalog/version-2/durableZxid", beside),
+        // These moves were interrupted.
+        (ANONYMOUS, "logs/version-2/log.1=a data/datalog/version-2.incomplete/log.1", beside),
+        (ANONYMOUS, "logs/version-2/log.1=a data/datalog/version-2/log.1=a", beside),
+        (NAMED, "logs/version-2/log.1=a data/datalog/version-2/other", "logs"),
+        (NAMED, "logs/version-2/other data/datalog/version-2/log.1=a", beside),
     ] {
-        let folder = TempDir::new();
-        for directory in existing {
-            fs::create_dir_all(folder.path().join(directory)).expect("directory is writable");
+        for zoo_cfg in ["", "zoo.cfg=dataLogDir=logs", "zoo.cfg=dataLogDir=data/datalog"] {
+            let has_logs = files.contains("log.1");
+            let is_chosen_by_file = zoo_cfg.ends_with(beside) && !has_logs;
+            let expected = if is_chosen_by_file { beside } else { expected };
+            let folder = volumes(&format!("{files} {zoo_cfg}"));
+            for start in 1..=2 {
+                let case = format!("start {start} with {mount} {files} {zoo_cfg}");
+                assert_eq!(log_dir(&folder, mount).as_deref(), Ok(expected), "{case}");
+                let log = fs::read(folder.path().join(expected).join("version-2/log.1"));
+                assert_eq!(log.is_ok_and(|content| content == b"a"), has_logs, "{case}");
+            }
         }
-        assert_eq!(chosen_log_dir(&folder), expected, "{existing:?}");
-        let had_logs = existing.contains(&"logs/version-2");
-        assert_eq!(folder.path().join("logs/version-2").exists(), had_logs, "{existing:?}");
     }
 }
 
 #[test]
-fn entrypoint_leads_a_mounted_zoo_cfg_to_the_logs_in_the_data_volume() {
-    let folder = TempDir::new();
-    fs::write(folder.path().join("zoo.cfg"), "dataLogDir=logs\n").expect("directory is writable");
-    assert_eq!(chosen_log_dir(&folder), "logs");
-    let target = fs::read_link(folder.path().join("logs/version-2")).expect("a link");
-    assert_eq!(target, folder.path().join("data/datalog/version-2"));
+#[cfg(target_os = "linux")]
+fn entrypoint_refuses_lost_logs_and_two_different_sets() {
+    let (lost, different) = ("logs are neither in", "have different transaction logs");
+    for (files, expected) in [
+        ("data/version-2/snapshot.0", lost),
+        ("data/version-2/snapshot.5 data/version-2/snapshot.9", lost),
+        ("data/version-2/snapshot.5 data/zablab.files.lock", lost),
+        ("logs/version-2/log.1=a data/datalog/version-2/log.1=b", different),
+        ("logs/version-2/log.1=a data/datalog/version-2/log.2=a", different),
+    ] {
+        for mount in [ANONYMOUS, NAMED] {
+            let folder = volumes(files);
+            let error = log_dir(&folder, mount).expect_err(files);
+            assert!(error.contains(expected), "{files}: {error}");
+            assert_eq!(log_dir(&folder, mount), Err(error), "a refusal changes nothing");
+        }
+    }
 }
 
 #[test]
@@ -131,9 +196,11 @@ fn entrypoint_generates_same_files_as_official_image() {
     let files = |folder: &TempDir, variables: &[(&str, &str)]| {
         let mut cat = entry(folder, &["cat", "zoo.cfg", "myid"]);
         cat.envs(variables.iter().copied());
-        finish(&mut cat, "", STARTUP_TIMEOUT)
+        let files = finish(&mut cat, "", STARTUP_TIMEOUT);
+        let folder = folder.path().canonicalize().expect("the directory exists");
+        files.replace(&format!("{}/", folder.display()), "")
     };
-    let usual = "dataDir=.\ndataLogDir=./datalog\ntickTime=2000\ninitLimit=5\nsyncLimit=2\n\
+    let usual = "dataDir=.\ndataLogDir=.\ntickTime=2000\ninitLimit=5\nsyncLimit=2\n\
         autopurge.snapRetainCount=3\nautopurge.purgeInterval=0\nmaxClientCnxns=60\n\
         standaloneEnabled=true\nadmin.enableServer=true\nserver.1=localhost:2888:3888;2181\n1\n";
     let all = [
@@ -150,7 +217,7 @@ fn entrypoint_generates_same_files_as_official_image() {
         ("ZOO_CFG_EXTRA", "a=b c=d"),
         ("ZOO_MY_ID", "2"),
     ];
-    let changed = "dataDir=.\ndataLogDir=./datalog\ntickTime=500\ninitLimit=10\nsyncLimit=4\n\
+    let changed = "dataDir=.\ndataLogDir=.\ntickTime=500\ninitLimit=10\nsyncLimit=4\n\
         autopurge.snapRetainCount=7\nautopurge.purgeInterval=1\nmaxClientCnxns=0\n\
         standaloneEnabled=false\nadmin.enableServer=false\nserver.1=a:1:2;3\n\
         server.2=[::1]:1:2;3\n4lw.commands.whitelist=ruok, *\na=b\nc=d\n2\n";
