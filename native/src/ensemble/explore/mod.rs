@@ -66,7 +66,7 @@ To spare its set-up and assertions, a test sends an `exists` request for one of 
 Exit codes: 0 no run failed, 1 a fault or an order of requests makes the command fail or hang,
 2 invalid arguments, 3 the command fails for another or an unknown reason, or cannot be explored,
 4 the command only lets a connection loss or a session expiry propagate,
-5 the search is incomplete (only with --fail-on-incomplete).";
+5 the search is incomplete (not with --allow-incomplete).";
 
 /// The exit code if the command fails for no known reason, or if there is nothing to explore.
 const CANNOT_EXPLORE: u8 = 3;
@@ -120,7 +120,10 @@ pub struct ExploreArgs {
     #[arg(long, value_name = "DURATION", allow_hyphen_values = true)]
     #[arg(default_value = "10m", value_parser = SECONDS)]
     budget: Duration,
-    /// Exit with 5 if the search finds nothing, but has not tried all faults.
+    /// Let a search pass that finds nothing, but has not tried all faults.
+    #[arg(long, overrides_with = "fail_on_incomplete")]
+    allow_incomplete: bool,
+    /// Exit with 5 after such a search. This is the default.
     #[arg(long)]
     fail_on_incomplete: bool,
     /// The longest session timeout in the runs that cut off a session, lose its closeSession or

@@ -154,7 +154,7 @@ impl Report {
             not_reached: findings.not_reached.iter().map(note).collect(),
             without_faults: builder.without_faults(),
             is_search,
-            must_be_complete: args.fail_on_incomplete,
+            must_be_complete: !args.allow_incomplete,
         }
     }
 
@@ -324,7 +324,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn incomplete_search_fails_only_on_request() {
+    fn incomplete_search_fails_unless_that_is_allowed() {
         for (tried, skipped_requests, must_be_complete, code) in
             [(1, 0, false, 0), (1, 0, true, 5), (2, 1, true, 5), (2, 0, true, 0)]
         {
