@@ -51,6 +51,11 @@ fn a_refused_thread_is_a_failure() {
         command.env("RUST_MIN_STACK", (1_u64 << 60).to_string());
         assert_fails_with(&capture(&mut command), "cannot start the runtime thread");
     }
+
+    let mut serve = Command::new(zablab());
+    serve.arg("serve").arg(ensemble.server_dir(1).join("zoo.cfg"));
+    serve.env("RUST_MIN_STACK", (1_u64 << 60).to_string());
+    assert_fails_with(&capture(&mut serve), "cannot start the logger thread");
 }
 
 #[test]

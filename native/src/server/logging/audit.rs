@@ -56,7 +56,7 @@ impl AuditLog {
         let path = AuditLog::path(log_dir);
         let file = storage::create_dirs(log_dir).and_then(|()| LogFile::open(&path));
         let zone = TimeZone::system();
-        let queue = file.and_then(|mut file| {
+        let queue = file.map(|mut file| {
             file.max_rotated_files = MAX_ROTATED_FILES;
             let zone = zone.clone();
             LineQueue::start("audit", QUEUE_BYTES_MAX, move |it| write_entry(&mut file, &zone, it))

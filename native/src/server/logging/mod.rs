@@ -63,7 +63,7 @@ pub fn init_for_server(level: LevelFilter, path: Option<&Path>) -> io::Result<()
         });
     };
 
-    let queue = LineQueue::start("logger", QUEUE_BYTES_MAX, write)?;
+    let queue = LineQueue::start("logger", QUEUE_BYTES_MAX, write);
     SERVER_LOG.get_or_init(|| queue.clone());
     install(level, BoxMakeWriter::new(Arc::new(queue)), ansi);
     flush_on_panic();

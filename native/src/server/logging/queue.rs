@@ -3,8 +3,9 @@
 use std::io;
 use std::mem;
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
-use std::thread;
 use std::time::Duration;
+
+use crate::common::threads;
 
 /// An item for the writer thread.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -39,22 +40,19 @@ struct State {
 
 impl LineQueue {
     /// Starts a thread that passes each entry to `write`. Lines are dropped while `capacity` bytes
-    /// are waiting for it.
-    ///
-    /// # Errors
-    /// Fails if the thread cannot be started.
+    /// are waiting for it. Exits if the thread cannot be started.
     pub fn start(
         name: &str,
         capacity: usize,
         write: impl FnMut(Entry) + Send + 'static,
-    ) -> io::Result<LineQueue> {
+    ) -> LineQueue {
         let has_entries = Condvar::new();
         let is_drained = Condvar::new();
         let shared = Shared { capacity, state: Mutex::default(), has_entries, is_drained };
         let queue = LineQueue(Arc::new(shared));
         let receiver = queue.clone();
-        thread::Builder::new().name(name.into()).spawn(move || receiver.run(write))?;
-        Ok(queue)
+        threads::start_or_exit(name, move || receiver.run(write));
+        queue
     }
 
     /// Queues complete lines. Returns whether they are the first to be dropped since the writer
@@ -138,7 +136,7 @@ mod tests {
             sender.send(entry).expect("the test is running");
             let _ = released.recv();
         };
-        let queue = LineQueue::start("test", 4, stalled).expect("a thread");
+        let queue = LineQueue::start("test", 4, stalled);
         let text = |text: &str| Entry::Text(text.into());
         queue.push("a\n".into());
         assert_eq!(entries.recv(), Ok(text("a\n")));
