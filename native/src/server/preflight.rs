@@ -56,6 +56,7 @@ pub fn run(path: &Path, purpose: Purpose, handshakes: Handle) -> Result<Prefligh
         for warning in config.warnings.iter().chain(&variables.warnings) {
             warn!("{warning}");
         }
+        handshakes.spawn(net::warn_if_on_loopback(&config));
     }
 
     let descriptors = match purpose {
