@@ -128,6 +128,7 @@ fn run(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     }
     config_file::back_up(&config)?;
     remove_markers(&initialize)?;
+    storage::close_to_other_users(&disk);
 
     let seed = random_seed();
     let passwords = session_passwords(&config, &recovery.recovered.database)?;

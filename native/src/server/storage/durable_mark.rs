@@ -144,7 +144,7 @@ pub fn is_copied_mark(disk: &Disk, file: &FileId) -> bool {
 }
 
 /// Sets a file's modification time ahead of its status change time.
-fn postdate(path: &Path) -> Result<(), DiskError> {
+pub(super) fn postdate(path: &Path) -> Result<(), DiskError> {
     let set_time = |file: File| {
         for _ in 0..POSTDATE_ATTEMPTS {
             file.set_modified(SystemTime::now() + MODIFIED_AHEAD)?;

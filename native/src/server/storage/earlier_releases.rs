@@ -1,16 +1,61 @@
-//! Warns about stored data that earlier releases relied on, and that no longer has an effect.
+//! Handles the files of earlier releases: closes them to other users, and warns about stored data
+//! that no longer has an effect.
 
 use std::collections::BTreeSet;
-use std::fs;
+use std::fs::{self, Permissions};
+use std::io;
+use std::os::unix::fs::PermissionsExt;
 
+use tracing::{info, warn};
 use zablab_core::storage::FileId;
 use zablab_core::storage::epoch::CURRENT_EPOCH;
 use zablab_core::storage::mark::HistoryMark;
 
 use super::Disk;
+use super::durable_mark::{is_copied_mark, postdate};
 
 /// The file with which release 39e97078 restricted the vote of a server that had discarded records.
 const DISCARDED_ZXID: &str = "discardedZxid";
+
+/// The permission bits for users other than the owner and the group.
+const OTHER_BITS: u32 = 0o007;
+
+/// Removes the permissions of other users from the data files. Releases up to 0.6.0 let them read,
+/// as ZooKeeper does. A failure causes only a warning.
+pub fn close_to_other_users(disk: &Disk) {
+    let files = disk.list().unwrap_or_default();
+    let has_data =
+        |it: &&FileId| it.is_data_file() || it.replaced_by().is_some() || it.is_discarded_tail();
+    let mut closed = 0;
+    for file in files.iter().filter(has_data) {
+        match close_file(disk, file) {
+            Ok(was_open) => closed += usize::from(was_open),
+            Err(error) => {
+                warn!("cannot close {} to other users: {error}", disk.path(file).display())
+            }
+        }
+    }
+    if closed > 0 {
+        info!("closed {closed} data files to other users; their group keeps its permissions");
+    }
+}
+
+/// Returns whether other users had permissions.
+fn close_file(disk: &Disk, file: &FileId) -> io::Result<bool> {
+    let path = disk.path(file);
+    let mode = path.metadata()?.permissions().mode();
+    if mode & OTHER_BITS == 0 {
+        return Ok(false);
+    }
+
+    // A change of its mode makes `durableZxid` look like a copy.
+    let is_original_mark = *file == FileId::durable_mark() && !is_copied_mark(disk, file);
+    fs::set_permissions(&path, Permissions::from_mode(mode & !OTHER_BITS))?;
+    if is_original_mark {
+        postdate(&path).map_err(|error| error.source)?;
+    }
+    Ok(true)
+}
 
 /// Returns a warning with a remedy for each such file among `files`. The server's history ends at
 /// `end`.

@@ -42,6 +42,7 @@ pub use tail_move::hide_interrupted_move;
 pub(super) use access::create_with_same_permissions;
 pub(super) use disk::DiskError;
 pub(super) use durable_mark::is_copied_mark;
+pub(super) use earlier_releases::close_to_other_users;
 pub(super) use files_lock::FilesLock;
 pub(super) use job::Job;
 pub(super) use lock::{DataLock, in_use_message};
