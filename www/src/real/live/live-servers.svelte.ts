@@ -1,5 +1,5 @@
 // The servers of `zablab up` as the live page shows them at the present, and the actions on them.
-import type { ClientFrame, Frame, Hex, ZnodeFrame } from "../../engine/types";
+import type { ClientFrame, Frame, Hex } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
 import type { Action } from "../../engine/model/record/branching-run";
 import type { Picture } from "../../engine/model/picture/picture";
@@ -9,6 +9,7 @@ import type { RecordedLab } from "./recording/recorded-lab";
 import { nameClients } from "./stage/client-names";
 import { PastPictures } from "./stage/past-pictures.svelte";
 import { presentPicture, statusPicture } from "./stage/picture";
+import { isProtected } from "./stage/protected-values";
 import type { Status } from "./status-types";
 
 export type Ensemble = {
@@ -18,9 +19,6 @@ export type Ensemble = {
   readonly hiddenSession: Hex | null;
   perform(action: string): Promise<boolean>;
 };
-
-const isRestricted = (znode: ZnodeFrame | undefined): boolean =>
-  znode?.acl.every(({ id, perms }) => id !== "world:anyone" || !perms.includes("r")) === true;
 
 export class LiveServers implements RecordedServers {
   readonly browserReads = new BrowserReads();
@@ -64,9 +62,7 @@ export class LiveServers implements RecordedServers {
   mayShow(path: string): boolean {
     const { current, replayed } = this.#ensemble.lab.backend;
     if (!current || !replayed) return false;
-    const { data, servers } = replayed;
-    const trees = [data.committed, ...servers.map(({ sid }) => data.on(sid))];
-    return !trees.some((tree) => isRestricted(tree.get(path)));
+    return !isProtected(replayed, path);
   }
 
   async perform(action: Action): Promise<boolean> {

@@ -19,6 +19,7 @@ import type {
   ShownServer,
 } from "../../../engine/model/picture/picture";
 import { parseZxid, type ReportedState, type ServerStatus, type Status } from "../status-types";
+import { withoutProtectedValues } from "./protected-values";
 
 /** The stage has room for this many clients. The Details tab lists the others. */
 export const CLIENTS_SHOWN = 6;
@@ -50,7 +51,8 @@ export function presentPicture(
   hiddenSession: Hex | null = null,
 ): Picture {
   const clients = shownClients(replayed.clients, selection, hiddenSession);
-  return { ...replayed, clients, flights: [], deadlines: [], narrated: null, real: true };
+  const shown = withoutProtectedValues({ ...replayed, clients });
+  return { ...shown, flights: [], deadlines: [], narrated: null, real: true };
 }
 
 /** Whether the caption names a client, or one of its messages is in flight. */
