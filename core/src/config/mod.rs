@@ -139,6 +139,8 @@ pub struct Config {
     pub snap_count: u64,
     /// The log size in bytes that triggers a snapshot, if any (`snapSizeLimitInKb`).
     pub snap_bytes: Option<u64>,
+    /// Whether a log that is as large as the tree triggers a snapshot (`snapshot.proportional`).
+    pub has_proportional_snapshots: bool,
     /// Transactions kept in memory for DIFF.
     pub commit_log_count: usize,
     /// Whether a voter with no data may vote (`zookeeper.db.autocreate`, ZOOKEEPER-261). If false,
@@ -201,8 +203,8 @@ pub struct FeatureFlags {
     pub lone_voter: bool,
     /// Whether a server may have several addresses (`multiAddress.enabled`).
     pub multi_address: bool,
-    /// Whether `addauth digest` accepts the hash that a recording has in place of a password. Only
-    /// replays set this.
+    /// Whether `addauth digest` accepts the hash that a run or recording has in place of a
+    /// password. Only simulated and replayed servers set this.
     pub accepts_hashed_passwords: bool,
     /// Whether changing an enforced quota needs no permission on its subtree. Only stored runs
     /// have this.
@@ -312,6 +314,7 @@ impl Default for Config {
             max_client_cnxns: limits::CLIENT_CONNECTIONS_PER_ADDRESS,
             snap_count: limits::SNAP_COUNT,
             snap_bytes: None,
+            has_proportional_snapshots: false,
             commit_log_count: limits::COMMITTED_LOG_LEN,
             autocreate: true,
             log_diff_percent: limits::LOG_DIFF_PERCENT,

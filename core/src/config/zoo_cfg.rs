@@ -337,6 +337,7 @@ impl ConfigReader {
                 .map_or(limits::CLIENT_CONNECTIONS_PER_ADDRESS, |n| narrow_integer(n.max(0))),
             snap_count: self.snap_count()?,
             snap_bytes: self.snap_bytes()?,
+            has_proportional_snapshots: self.read_boolean("snapshot.proportional", false)?,
             commit_log_count: commit_log_count.map_or(limits::COMMITTED_LOG_LEN, narrow_integer),
             autocreate,
             log_diff_percent,

@@ -5,8 +5,14 @@
 use super::old_revisions;
 use crate::config::Config;
 use crate::prng::Prng;
+use crate::tree::DataTree;
 use crate::txn::LogRecord;
 use crate::types::Zxid;
+
+/// The least log between two proportional snapshots, so that a small tree is not written often.
+const PROPORTIONAL_BYTES_MIN: u64 = 1 << 20;
+/// The size of a znode in a snapshot, without its path and data.
+const ZNODE_BYTES: u64 = 76;
 
 /// A number of transactions and their total size.
 #[derive(Clone, Copy, Debug, Default, Hash)]
@@ -77,10 +83,13 @@ impl SnapshotSchedule {
     }
 
     /// Returns whether a snapshot should start now. At most one runs at a time.
-    pub(super) fn is_due(&self) -> bool {
+    pub(super) fn is_due(&self, tree: &DataTree, config: &Config) -> bool {
         let is_full = self.applied.count >= self.threshold.count
             || self.applied.bytes >= self.threshold.bytes;
-        !self.is_running && (is_full || self.is_requested)
+        let tree_bytes = tree.data_size() + ZNODE_BYTES * tree.node_count();
+        let outweighs_tree = config.has_proportional_snapshots
+            && self.applied.bytes >= tree_bytes.max(PROPORTIONAL_BYTES_MIN);
+        !self.is_running && (is_full || outweighs_tree || self.is_requested)
     }
 
     /// Records the start of a snapshot at `zxid`, and starts counting toward the next one.

@@ -369,7 +369,7 @@ impl Store {
         prng: &mut Prng,
         out: &mut Output<Effect>,
     ) {
-        if !self.snapshots.is_due() {
+        if !self.snapshots.is_due(&self.database.tree, config) {
             return;
         }
 

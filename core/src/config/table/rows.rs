@@ -87,6 +87,9 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
         Both Word "snapSizeLimitInKb" Served("4194304")
             "Log size that triggers a snapshot, in KiB, randomized like `snapCount`; 0 or less: no \
             limit.";
+        File Word "snapshot.proportional" Served("`false`")
+            "Also take a snapshot when the log since the last one is as large as the tree, and at \
+            least 1 MiB. This keeps recovery short, and about doubles the disk use.";
         Both Word "preAllocSize" Served("65536")
             "Preallocation size of log files, in KiB; 0 or less disables preallocation.";
         Both Word "maxBatchSize" Served("1000")

@@ -13,7 +13,6 @@ use super::setting::Setting;
 use crate::common::failure::Failure;
 use crate::ensemble::live::{HOST, ServerSpec};
 use crate::ensemble::temporary::{PrivateDir, ReservedPorts};
-use crate::server::attach::recorder::SNAP_SIZE_LIMIT_KIB;
 use crate::server::in_use;
 
 /// ZooKeeper's usual client port.
@@ -281,8 +280,8 @@ fn own_lines(member: &Member, members: &[Member]) -> String {
          admin.enableServer=false\n"
     );
     if member.is_recorded {
-        writeln!(text, "snapSizeLimitInKb={SNAP_SIZE_LIMIT_KIB}")
-            .expect("writing to a String cannot fail");
+        // Each start is recorded with the newest snapshot and all later logs.
+        text += "snapshot.proportional=true\n";
     }
     if let Some(interval) = member.container_check_ms {
         writeln!(text, "znode.container.checkIntervalMs={interval}")
