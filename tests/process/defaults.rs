@@ -56,11 +56,36 @@ fn other_users_cannot_read_data_files() {
     ensemble.inject(Fault::Stop, &[1]);
 
     let data = ensemble.data_dir(1);
-    let files = contents(&data.join("version-2")).into_keys().chain([data.join("sessionSecret")]);
-    for path in files {
-        let mode = fs::metadata(&path).expect("the file exists").permissions().mode();
-        assert_eq!(mode & 0o007, 0, "{}", path.display());
+    let data_files = || contents(&data.join("version-2")).into_keys();
+    let assert_closed = || {
+        for path in data_files().chain([data.join("sessionSecret")]) {
+            let mode = fs::metadata(&path).expect("the file exists").permissions().mode();
+            assert_eq!(mode & 0o007, 0, "{}", path.display());
+        }
+    };
+    assert_closed();
+
+    // These are the modes of ZooKeeper, and of releases up to 0.6.0.
+    for path in data_files() {
+        fs::set_permissions(path, fs::Permissions::from_mode(0o644)).expect("chmod failed");
     }
+    ensemble.serve_with(1, "");
+    ensemble.wait_until_all_serve();
+    ensemble.inject(Fault::Stop, &[1]);
+    assert_closed();
+}
+
+#[test]
+fn a_recording_has_no_password_of_an_acl_that_a_follower_forwards() {
+    let ensemble = Ensemble::supervised(3, &[]);
+    let commands = "addauth digest bob:secret\ncreate /a x auth:bob:secret:cdrwa\n\
+                    setAcl /a auth:bob:secret:ra,auth:bob:secret2:w\ngetAcl /a\n";
+    assert!(ensemble.cli(ensemble.follower(), commands).contains("bob:fyVmFCwVbTJY"));
+
+    let file = fs::read(ensemble.dir().join("live.zrec")).expect("the servers are recorded");
+    assert!(!file.windows(10).any(|part| part == b"bob:secret"));
+    let replayed = replay(&file, |_| {}).expect("the recording opens");
+    assert_eq!(replayed.stop.reason, StopReason::End, "{:?}", replayed.stop);
 }
 
 #[test]

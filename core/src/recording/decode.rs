@@ -104,6 +104,7 @@ impl Decoder {
             4 => EndReason::TooManyServers,
             5 => EndReason::Unsupported,
             6 => EndReason::WriteFailed,
+            7 => EndReason::Password,
             _ => return None,
         })
     }

@@ -202,6 +202,8 @@ pub enum EndReason {
     Unsupported = 5,
     /// A file could not be read or written.
     WriteFailed = 6,
+    /// A client sent a password in such a way that a replay would need it.
+    Password = 7,
 }
 
 impl EndReason {
@@ -215,6 +217,7 @@ impl EndReason {
             EndReason::TooManyServers => "too-many-servers",
             EndReason::Unsupported => "unsupported",
             EndReason::WriteFailed => "write-failed",
+            EndReason::Password => "password",
         }
     }
 }

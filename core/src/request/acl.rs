@@ -149,7 +149,7 @@ pub fn authenticate(
 }
 
 /// Separates the user from the hash in credentials that [`hash_password`] has made.
-const HASHED: &str = ":{hashed}";
+pub(super) const HASHED: &str = ":{hashed}";
 
 /// Replaces the password in `user:password` by its hash. The result proves the same identity, but
 /// only with [`FeatureFlags::accepts_hashed_passwords`].
@@ -181,7 +181,7 @@ fn digest_id_with(alg: DigestAlg, secret: &str) -> String {
     format!("{}:{}", digest_user(secret), STANDARD.encode(hash))
 }
 
-fn digest_user(id: &str) -> &str {
+pub(super) fn digest_user(id: &str) -> &str {
     id.split(':').next().unwrap_or_default()
 }
 
@@ -240,12 +240,17 @@ fn is_valid_id(scheme: &str, id: &str, features: FeatureFlags) -> bool {
     match scheme {
         "world" => id == "anyone",
         "ip" => parse_network(id).is_some(),
-        // Java's `String.split` drops trailing empty fields.
-        "digest" => !features.without_digest && id.trim_end_matches(':').split(':').count() == 2,
+        "digest" => !features.without_digest && is_digest_id(id),
         "sasl" => features.names_sasl && is_principal(id),
         "x509" => features.names_x509 && is_distinguished_name(id),
         _ => false,
     }
+}
+
+/// Returns whether an id has the form `user:hash`. Java's `String.split` drops trailing empty
+/// fields.
+pub(super) fn is_digest_id(id: &str) -> bool {
+    id.trim_end_matches(':').split(':').count() == 2
 }
 
 /// Parses `address[/bits]`. Without a prefix length, the whole address must match.

@@ -9,6 +9,7 @@ pub mod acl;
 pub mod audit;
 pub mod clients;
 pub mod distinguished_name;
+pub mod passwords;
 pub mod pipeline;
 pub mod prep;
 pub mod read;

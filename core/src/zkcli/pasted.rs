@@ -124,7 +124,7 @@ fn takes_path(spec: &CommandSpec) -> bool {
 }
 
 /// Returns true if the argument after these words is a znode's data or a password.
-fn is_data_next(words: &[String]) -> bool {
+pub(super) fn is_data_next(words: &[String]) -> bool {
     positional_arguments(words).is_some_and(|(spec, arguments)| {
         arguments.len() == 1 && matches!(spec.name, "create" | "set" | "addauth")
     })

@@ -377,8 +377,8 @@ impl Driver {
         }
     }
 
-    fn handle(&mut self, input: Input) {
-        self.recorder.input(&input);
+    fn handle(&mut self, mut input: Input) {
+        self.recorder.input(&mut input);
         self.input_conn = if let Input::Bytes { conn, .. } = &input { Some(*conn) } else { None };
         self.out.traced = self.should_trace();
         self.event_logger.before_input(self.now.mono, &input, &self.endpoint);

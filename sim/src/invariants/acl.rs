@@ -207,8 +207,9 @@ impl ClientCalls<'_> {
 
 /// Returns the identities that an auth call adds, or `None` for other calls.
 fn auth_identities(call: &Call) -> Option<(&Call, Vec<Id>)> {
+    let features = FeatureFlags { accepts_hashed_passwords: true, ..FeatureFlags::default() };
     match &call.request {
-        Request::Auth(auth) => Some((call, authenticate(auth, None, FeatureFlags::default())?)),
+        Request::Auth(auth) => Some((call, authenticate(auth, None, features)?)),
         _ => None,
     }
 }

@@ -12,7 +12,7 @@ use super::messages::{
 };
 use super::{
     FRAMES_MAX, Lab, Output, completion, console_input, describe, editor, exercise, export,
-    lesson_answers, open, outline, resolve_position, run_error, schedule, story,
+    lesson_answers, open, outline, passwords, resolve_position, run_error, schedule, story,
 };
 use crate::formats::zlab::ExactStep;
 use crate::script::{Action, ActionTarget, FaultBudget};
@@ -116,6 +116,9 @@ impl Lab {
             }
             Request::Export { r#as: format } => Payload::Data(self.export(format)?),
             Request::Commands { text } => console_input::find_commands(&text)?,
+            Request::Redact { line } => {
+                Payload::Data(passwords::hide_in_line(line, self.open_run()?.timeline.world()))
+            }
             Request::Describe { lines } => describe::describe_lines(&lines),
             Request::Outline { script } => outline::outline(&script)?,
             Request::Story { script, base } => {
@@ -229,7 +232,7 @@ fn act(run: &mut InteractiveRun, line: &str, at: Option<MonoTime>) -> Result<Out
         let exact = ExactStep::try_from(step.to_owned());
         return run.take_exact_step(exact.map_err(|error| run_error(error.to_string()))?, at);
     }
-    let action = Action::parse(line)?;
+    let action = passwords::hide_in_action(Action::parse(line)?, run.timeline.world());
     run.perform_action(&action, at)
 }
 

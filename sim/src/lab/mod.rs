@@ -21,6 +21,7 @@ mod live;
 pub mod messages;
 mod open;
 mod outline;
+mod passwords;
 mod repeat;
 mod reruns;
 mod restore;

@@ -304,6 +304,7 @@ impl SimConfig {
                 skip_acl,
                 extended_types,
                 enforce_quota,
+                accepts_hashed_passwords: true,
                 ..FeatureFlags::default()
             },
             sessions: timing.sessions,

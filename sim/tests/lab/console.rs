@@ -177,3 +177,45 @@ fn paxos_runs_have_no_console() {
     let problem = lab.handle(request).expect_err("there is no ZooKeeper server");
     assert!(problem.message.contains("ZooKeeper server"), "{}", problem.message);
 }
+
+#[test]
+fn a_typed_password_works_but_is_in_no_export() {
+    let mut lab = open_lab();
+    let create = "create /a mine digest:bob:fyVmFCwVbTJYrznoSu1koqYEYF0=:cdrwa";
+    run(&mut lab, "c1", create);
+    assert!(!run(&mut lab, "c1", "get /a").contains("mine"));
+    run(&mut lab, "c1", "addauth digest bob:secret");
+    assert!(run(&mut lab, "c1", "get /a").contains("mine"));
+    assert!(run(&mut lab, "c1", "create /b x auth:bob:secret:cdrwa").contains("Created /b"));
+    for line in [
+        "c1: auth digest \"eve:secret\"",
+        "c1: create /c \"x\" acl \"digest:eve:secret:r\"",
+        "c1: set-acl /b \"auth:eve:secret:cdrwa\"",
+        "c1: multi { create /d \"x\" acl \"auth:eve:secret:r\" }",
+    ] {
+        let Payload::Data(redacted) = ask(&mut lab, Request::Redact { line: line.into() }).more
+        else {
+            panic!("expected a line")
+        };
+        act(&mut lab, line);
+        assert!(export(&mut lab, ExportFormat::Script).contains(&redacted), "{redacted}");
+    }
+    assert!(run(&mut lab, "c1", "ls /").contains("c, d"));
+
+    let script = export(&mut lab, ExportFormat::Script);
+    let trace = export(&mut lab, ExportFormat::Jsonl);
+    assert!(!script.contains("secret") && !trace.contains("secret"), "{script}");
+    let link = export(&mut lab, ExportFormat::Zlab);
+    let mut reopened = Lab::new();
+    ask(&mut reopened, Request::Open(Source::Zlab(link)));
+    assert_eq!(export(&mut reopened, ExportFormat::Script), script);
+    assert_eq!(export(&mut reopened, ExportFormat::Jsonl), trace);
+}
+
+#[test]
+fn a_script_keeps_its_own_password() {
+    let mut lab = Lab::new();
+    let script = "zablab script 2\nstart all\nc1: cli \"addauth digest bob:secret\"\n";
+    ask(&mut lab, Request::Open(Source::Played(script.into())));
+    assert!(export(&mut lab, ExportFormat::Script).contains("bob:secret"));
+}

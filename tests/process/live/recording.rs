@@ -125,6 +125,41 @@ fn a_server_with_other_settings_ends_the_recording() {
 }
 
 #[test]
+fn a_password_that_the_server_keeps_ends_the_recording() {
+    let ensemble = Ensemble::supervised(1, &[]);
+    let control = ensemble.control();
+    for command in ["addauth digest hunter2", "create /a x digest:bob:hunter2:cdrwa"] {
+        control.restart();
+        cli(&ensemble.all_hosts(), command);
+        assert_state(&control, "off", Some("password"));
+        let file = read_to_end(follow(&control, ""));
+        assert_eq!(end_reason(&file), Some(EndReason::Password));
+        assert!(!contains(&file, "hunter2"), "{command}");
+    }
+}
+
+#[test]
+fn snapshots_take_no_more_space_than_the_writes() {
+    const VALUE_BYTES: usize = 200_000;
+    const ZNODES: usize = 25;
+    const ROUNDS: usize = 4;
+    let ensemble = Ensemble::supervised(1, &[]);
+    let mut client = ensemble.connect(1);
+    let paths = || (0..ZNODES).map(|index| format!("/{index}"));
+    paths().for_each(|path| drop(client.expect_success(&create(&path))));
+    for path in (0..ROUNDS).flat_map(|_| paths()) {
+        client.expect_success(&set_data(&path, VALUE_BYTES));
+    }
+
+    let files = fs::read_dir(ensemble.data_dir(1).join("version-2")).expect("the server has data");
+    let snapshots =
+        files.flatten().filter(|it| it.file_name().to_string_lossy().starts_with("snap"));
+    let bytes: u64 = snapshots.flat_map(|it| it.metadata()).map(|it| it.len()).sum();
+    let tree = (ZNODES * VALUE_BYTES) as u64;
+    assert!((tree..=ROUNDS as u64 * tree).contains(&bytes), "{bytes}");
+}
+
+#[test]
 fn no_record_creates_no_file() {
     let ensemble = Ensemble::supervised(1, &["--no-record"]);
     let control = ensemble.control();

@@ -3671,7 +3671,7 @@ from: number, } | { "do": "name" } & RunNames | { "do": "export",
 /**
  * The export format.
  */
-as: ExportFormat, } | { "do": "window" } & RecordingWindow | { "do": "commands", text: string, } | { "do": "describe", lines: Array<string>, } | { "do": "outline", script: string, } | { "do": "story", 
+as: ExportFormat, } | { "do": "window" } & RecordingWindow | { "do": "commands", text: string, } | { "do": "redact", line: string, } | { "do": "describe", lines: Array<string>, } | { "do": "outline", script: string, } | { "do": "story", 
 /**
  * The script that the run has played.
  */

@@ -57,6 +57,7 @@ export class TinyCore {
         this.position = position;
         return { frames: [] };
       }
+      case "redact": return { frames: [], data: request.line };
       case "frames":
         return { frames: this.frames(request.branch).slice(request.from + 1, request.to + 1) };
       case "export":

@@ -14,7 +14,9 @@ use rustyline::error::ReadlineError;
 use rustyline::history::MemHistory;
 use rustyline::{CompletionType, Config, Editor};
 use tokio::sync::mpsc;
+use zablab_core::config::DigestAlg;
 use zablab_core::text::pasted::normalize;
+use zablab_core::zkcli::hide_passwords;
 
 use super::complete::Completion;
 use super::console::Console;
@@ -23,8 +25,6 @@ use crate::common::threads;
 
 /// The maximum number of lines in the history.
 const HISTORY_MAX: usize = 1000;
-/// Lines with this command contain credentials and are not saved in the history file.
-const SECRET_COMMAND: &str = "addauth";
 
 /// The result of reading a line.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -161,9 +161,10 @@ fn load(file: &Path) -> Vec<String> {
     last.iter().map(|line| (*line).to_owned()).collect()
 }
 
-/// Appends a line to the history file, which only its owner can read.
+/// Appends a line to the history file, which only its owner can read, unless it has a password.
 fn append(file: &Path, line: &str) -> io::Result<()> {
-    if normalize(line).contains(SECRET_COMMAND) {
+    let plain = normalize(line);
+    if hide_passwords(&plain, DigestAlg::SHA1) != plain {
         return Ok(());
     }
     if let Some(dir) = file.parent() {
@@ -191,7 +192,13 @@ mod tests {
         let dir = TempDir::new();
         let file = dir.path().join("state").join("history");
         assert_eq!(load(&file), [] as [&str; 0]);
-        for line in ["ls /", "  addauth digest bob:secret", "> addauth digest a:b", "get /a"] {
+        for line in [
+            "ls /",
+            "  addauth digest bob:secret",
+            "> addauth digest a:b",
+            "setAcl /a auth:bob:secret:r",
+            "get /a",
+        ] {
             append(&file, line).expect("write failed");
         }
         assert_eq!(load(&file), ["ls /", "get /a"]);

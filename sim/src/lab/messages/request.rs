@@ -123,6 +123,10 @@ pub enum Request {
     Commands {
         text: String,
     },
+    /// Returns an action's line in `data` as `act` would enter it, without passwords.
+    Redact {
+        line: String,
+    },
     /// Returns script actions and exact steps as data. No run needs to be open.
     Describe {
         lines: Vec<String>,

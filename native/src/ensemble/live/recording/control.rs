@@ -76,7 +76,7 @@ fn end_notice(status: &RecordingStatus) -> Option<String> {
     let advice = match status.reason? {
         "stopped" | "saved" | "disabled" => return None,
         "data-too-large" => "; to record, use --temporary or another --data",
-        "full" => "; to record again, choose \"New recording\" in the lab",
+        "full" | "password" => "; to record again, choose \"New recording\" in the lab",
         _ => "",
     };
     Some(format!("not recording: {}{advice}", status.message.as_ref()?))

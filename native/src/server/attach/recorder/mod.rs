@@ -32,9 +32,6 @@ pub const RECORDING_BYTES_MAX: u64 = 32 << 20;
 /// Runtime limit (live mode, bytes): The newest snapshot and later logs when a server starts. The
 /// recording ends, and the servers keep running.
 const START_DATA_BYTES_MAX: usize = 8 << 20;
-/// The `snapSizeLimitInKb` of recorded servers. It keeps the logs that a start needs well below
-/// [`START_DATA_BYTES_MAX`].
-pub const SNAP_SIZE_LIMIT_KIB: u32 = 2048;
 
 /// Collects a server's inputs and appends them to the recording. The default records nothing.
 #[derive(Debug, Default)]
@@ -83,18 +80,19 @@ impl Recorder {
         }
     }
 
-    /// Records an input that the core is about to handle.
-    pub fn input(&mut self, input: &Input) {
+    /// Records an input that the core is about to handle. ACL ids that a server does not use are
+    /// removed from the input itself, because a follower would forward them to its leader.
+    pub fn input(&mut self, input: &mut Input) {
         let Some(active) = &mut self.0 else { return };
         let recorded = match *input {
             Input::Bytes { conn, ref chunk } if active.peers.get(&conn) == Some(&true) => {
                 let len = u32::try_from(chunk.len()).expect("reads are far smaller than 4 GiB");
                 RecordedInput::PeerBytes { conn, len }
             }
-            Input::Bytes { conn, ref chunk } => {
-                let chunk = active.redaction.input(conn, chunk.clone());
-                RecordedInput::Input(Input::Bytes { conn, chunk })
-            }
+            Input::Bytes { conn, ref mut chunk } => match active.redaction.input(conn, chunk) {
+                Ok(chunk) => RecordedInput::Input(Input::Bytes { conn, chunk }),
+                Err(ending) => return self.end(ending),
+            },
             Input::Reloaded { ticket, .. } => RecordedInput::Reloaded { ticket },
             _ => RecordedInput::Input(input.clone()),
         };
@@ -135,10 +133,11 @@ impl Recorder {
     }
 
     /// Records that an injected fault dropped a request, given with its length prefix.
-    pub fn lost_request(&mut self, conn: ConnId, frame: Bytes) {
-        if let Some(active) = &mut self.0 {
-            let frame = active.redaction.input(conn, frame);
-            active.push(RecordedInput::LostRequest { conn, frame });
+    pub fn lost_request(&mut self, conn: ConnId, mut frame: Bytes) {
+        let Some(active) = &mut self.0 else { return };
+        match active.redaction.input(conn, &mut frame) {
+            Ok(frame) => active.push(RecordedInput::LostRequest { conn, frame }),
+            Err(ending) => self.end(ending),
         }
     }
 
@@ -178,9 +177,14 @@ impl Recorder {
 
     /// Appends the pending inputs and ends the recording, because `zablab up` has exited.
     pub fn stop(&mut self) {
+        self.end(Ending::new(EndReason::Stopped, "zablab up exited"));
+    }
+
+    fn end(&mut self, ending: Ending) {
         self.flush();
         if let Some(active) = self.0.take() {
-            active.file.end(Ending::new(EndReason::Stopped, "zablab up exited"));
+            info!("recording ended: {}", ending.detail);
+            active.file.end(ending);
         }
     }
 }

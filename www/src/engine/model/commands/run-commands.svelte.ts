@@ -267,6 +267,7 @@ export class RunCommands {
     const before = playback.cursor;
     const at_us = playback.timeMap?.time(before);
     run.branches.see(before.branch, before);
+    action = await run.redact(action);
     const line = "line" in action ? action.line : action.step;
     const [after] = await Promise.all([run.act(before, action, at_us), run.loadDetails([line])]);
     if (after.branch === before.branch) run.branches.replaceUndoLabel(before, line);

@@ -365,6 +365,13 @@ export class BranchingRun {
     );
   }
 
+  /** Returns an action as it enters the run, which is without its passwords. */
+  async redact(action: Action): Promise<Action> {
+    if (!("line" in action)) return action;
+    const { data = "" } = await this.ask({ do: "redact", line: action.line });
+    return { line: data };
+  }
+
   /** Returns script actions and exact steps as data. An invalid line yields null. */
   describe(lines: string[]): Promise<(ActionDetails | null)[]> {
     return this.serialize(async () => {
