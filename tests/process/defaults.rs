@@ -70,7 +70,6 @@ fn other_users_cannot_read_data_files() {
         fs::set_permissions(path, fs::Permissions::from_mode(0o644)).expect("chmod failed");
     }
     ensemble.serve_with(1, "");
-    ensemble.wait_until_all_serve();
     ensemble.inject(Fault::Stop, &[1]);
     assert_closed();
 }

@@ -180,7 +180,8 @@ fn paxos_runs_have_no_console() {
 
 #[test]
 fn a_typed_password_works_but_is_in_no_export() {
-    let mut lab = open_lab();
+    let mut lab = open_lab(SCRIPT);
+    act(&mut lab, "start all");
     let create = "create /a mine digest:bob:fyVmFCwVbTJYrznoSu1koqYEYF0=:cdrwa";
     run(&mut lab, "c1", create);
     assert!(!run(&mut lab, "c1", "get /a").contains("mine"));

@@ -146,7 +146,9 @@ fn snapshots_take_no_more_space_than_the_writes() {
     let ensemble = Ensemble::supervised(1, &[]);
     let mut client = ensemble.connect(1);
     let paths = || (0..ZNODES).map(|index| format!("/{index}"));
-    paths().for_each(|path| drop(client.expect_success(&create(&path))));
+    for path in paths() {
+        client.expect_success(&create(&path));
+    }
     for path in (0..ROUNDS).flat_map(|_| paths()) {
         client.expect_success(&set_data(&path, VALUE_BYTES));
     }
