@@ -99,14 +99,14 @@ refuse() {
     exit 3
 }
 
-# Prints the absolute directory that a key has in zoo.cfg, or will have once that is generated.
+# Prints the directory that a key has in zoo.cfg, or will have once that is generated.
 configured_dir() {
     if [ -f "$zoo_cfg" ]; then cat "$zoo_cfg"; else settings; fi |
-        sed -nE "s/^[[:space:]]*$1[[:space:]=:]+(.*[^[:space:]/]).*/\1/p" |
-        tail -n 1 |
-        while read -r path; do
-            case $path in /*) echo "$path" ;; *) echo "$PWD/$path" ;; esac
-        done
+        sed -nE "s/^[[:space:]]*$1[[:space:]=:]+(.*[^[:space:]/]).*/\1/p" | tail -n 1
+}
+
+absolute() {
+    case $1 in /*) echo "$1" ;; *) echo "$PWD/$1" ;; esac
 }
 
 # Prints the mount point of a path or its nearest ancestor, and the directory that is mounted there.
@@ -160,11 +160,11 @@ has_been_served() {
 # Sets log_dir to $named, the directory of the configuration, or to $beside, in the data's volume.
 choose_log_dir() {
     data_dir=$(configured_dir dataDir) named=$(configured_dir dataLogDir)
-    data_dir=${data_dir:-$ZOO_DATA_DIR}
-    beside=$data_dir/datalog named=${named:-$data_dir}
+    data_dir=$(absolute "${data_dir:-$ZOO_DATA_DIR}")
+    beside=$data_dir/datalog named=$(absolute "${named:-$data_dir}")
     if is_named_dir_transient; then log_dir=$beside; else log_dir=$named; fi
     # An earlier start can have generated this zoo.cfg, and the user moved the logs since.
-    [ "$named" != "$beside" ] || named=$ZOO_DATA_LOG_DIR
+    [ "$named" != "$beside" ] || named=$(absolute "$ZOO_DATA_LOG_DIR")
     for directory in "$named/version-2" "$beside/version-2"; do
         [ ! -d "$directory" ] || [ -r "$directory" ] ||
             refuse "cannot read $directory as user $(id -u), so its transaction logs are unknown."
@@ -236,7 +236,7 @@ prepare_log_dir() {
     fi
 
     configured=$(configured_dir dataLogDir)
-    lead "${configured:-$data_dir}" ||
+    lead "$(absolute "${configured:-$data_dir}")" ||
         refuse "the transaction logs belong in $log_dir. Set dataLogDir to it in $zoo_cfg."
     # With this link, the official image finds the logs again if it gets the same volumes.
     if [ "$log_dir" = "$beside" ] && [ ! -e "$named/version-2" ] && is_named_dir_transient; then
