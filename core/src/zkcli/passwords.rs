@@ -75,7 +75,7 @@ fn hide_in_acl_text(text: &str, alg: DigestAlg) -> String {
         return if hidden == acl { text.to_owned() } else { acl_text(&hidden) };
     }
 
-    // A password can contain a comma, so all of an invalid ACL after its first such entry is hidden.
+    // A password can contain a comma, so the whole rest of an invalid ACL is hidden.
     let ends = ["auth:", "digest:"].map(|scheme| Some(text.find(scheme)? + scheme.len()));
     match ends.into_iter().flatten().min() {
         Some(end) => format!("{}{HIDDEN}", &text[..end]),

@@ -217,6 +217,7 @@ fn a_typed_password_works_but_is_in_no_export() {
 fn a_script_keeps_its_own_password() {
     let mut lab = Lab::new();
     let script = "zablab script 2\nstart all\nc1: cli \"addauth digest bob:secret\"\n";
-    ask(&mut lab, Request::Open(Source::Played(script.into())));
+    let view = ask(&mut lab, Request::Open(Source::Played(script.into()))).view;
+    seek(&mut lab, view.branch, view.length);
     assert!(export(&mut lab, ExportFormat::Script).contains("bob:secret"));
 }
