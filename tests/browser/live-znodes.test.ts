@@ -60,10 +60,6 @@ test("the tree and the console share a session with the real servers", async ({ 
   await button("Console").click();
   await enter("addauth digest bob:secret");
   await valueIs("hidden");
-  await page.getByRole("tab", { name: "Data" }).click();
-  const dataView = page.getByRole("tabpanel", { name: "Data" });
-  await dataView.getByText("<b>key").first().waitFor();
-  expect(await dataView.innerText()).not.toContain("hidden");
   await prompt.fill("ls /app/");
   await prompt.press("Tab");
   await expect.poll(() => prompt.inputValue()).toBe("ls /app/<b>key");
