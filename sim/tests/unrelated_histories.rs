@@ -1,7 +1,7 @@
 //! Joins servers whose histories have parted, with the real server's defaults.
 //!
 //! Server 1 has one history, and the others have another. The generator knows who wrote what, so
-//! the test needs no definition of the servers' own. `--nocapture` prints the shares of the outcomes.
+//! the test needs no definition of the servers' own. `--nocapture` prints the outcomes' shares.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -33,4 +33,9 @@ impl Config {
     pub(crate) fn request_features(&self) -> FeatureFlags {
         FeatureFlags { has_open_quotas: self.has_first_defaults_revision(), ..self.features }
     }
+
+    /// Returns whether a learner follows its leader without comparing their histories.
+    pub(crate) fn lacks_history_check(&self) -> bool {
+        self.has_first_defaults_revision()
+    }
 }

@@ -14,17 +14,17 @@ use crate::types::Zxid;
 impl Config {
     /// Returns whether a former standalone server or sole voter keeps its znodes.
     pub(crate) fn keeps_sole_history(&self) -> bool {
-        self.precautions.keeps_standalone_data && !self.has_first_defaults_revision()
+        self.precautions.keeps_standalone_data && !self.lacks_history_check()
     }
 
     /// Returns whether a member keeps the transactions that it knows to be committed.
     pub(crate) fn keeps_committed(&self) -> bool {
-        self.precautions.keeps_committed && !self.has_first_defaults_revision()
+        self.precautions.keeps_committed && !self.lacks_history_check()
     }
 
     /// Returns whether a learner compares trees with its leader if their digests differ.
     pub(crate) fn checks_digests(&self) -> bool {
-        self.precautions.checks_digests && !self.has_first_defaults_revision()
+        self.precautions.checks_digests && !self.lacks_history_check()
     }
 }
 

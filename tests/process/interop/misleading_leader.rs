@@ -97,7 +97,7 @@ fn check_rejoins(ensemble: &mut Ensemble, rounds: u32, disturb: impl Fn(&mut Ens
 /// Alternates between the followers, and between a lost connection and a restart.
 fn reset_or_restart(ensemble: &mut Ensemble, round: u32) {
     let follower = if round.is_multiple_of(2) { 1 } else { 2 };
-    if round % 4 == 3 || round % 8 == 0 {
+    if round % 4 == 3 || round.is_multiple_of(8) {
         ensemble.crash(follower);
         ensemble.spawn(follower);
     } else {

@@ -12,7 +12,7 @@ import { addFile, codeFor, HOMEWORK, markPage } from "../support/marking-page";
 import { sweepOf } from "../support/part";
 import { openTab } from "../support/tabs";
 
-const HISTORIES = Number(process.env["HISTORIES"] ?? sweepOf({ short: 10, whole: 100 }));
+const HISTORIES = sweepOf({ short: 10, whole: 100 });
 const SEED = Number(process.env["SEED"] ?? 1);
 
 const NAMES = [

@@ -190,7 +190,7 @@ fn check_first_record(ctx: &mut Context, record: &LogRecord) -> Result<(), RoleE
     ctx.store.digests.compare(record, &trial.tree);
     let is_match = record.digest == Some(trial.tree.digest());
 
-    // A digest does not cover the sessions, so a server that has run alone needs a SNAP in any case.
+    // A digest does not cover the sessions, so a server that has run alone always needs a SNAP.
     if is_sole {
         if is_match {
             ctx.set_commits_alone(false);

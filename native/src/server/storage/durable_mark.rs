@@ -30,7 +30,7 @@ const MODIFIED_AHEAD: Duration = Duration::from_millis(10);
 /// The number of attempts to set the modification time, which fail if the thread is preempted.
 const POSTDATE_ATTEMPTS: usize = 3;
 
-/// The server's last commit. A job for each commit would wake the log thread, and split its batches.
+/// The server's last commit. A job for each commit would wake the log thread and split its batches.
 #[derive(Clone, Debug, Default)]
 pub(super) struct CommittedZxid(Arc<AtomicU64>);
 

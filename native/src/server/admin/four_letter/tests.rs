@@ -83,6 +83,7 @@ fn view(role: Role) -> ServerView {
             syncs_diff: 3,
             syncs_trunc: 1,
             syncs_snap: 2,
+            digest_mismatches: 0,
         },
     }
 }
