@@ -10,7 +10,7 @@ use crate::shell::{Result, at, cargo, git, output, run, succeeds};
 use crate::{binary, wrapper};
 
 /// The latest release, which is also the first row of the table in `CHANGELOG.md`.
-const PREVIOUS_RELEASE: &str = "122f28bb";
+const PREVIOUS_RELEASE: &str = "237b6ca9";
 const USAGE: &str = "usage: cargo xtask upgrade [COMMIT | --binary FILE]";
 
 /// Runs the test with a release that is built from the history, or with an existing binary.
