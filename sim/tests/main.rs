@@ -25,6 +25,7 @@ mod repository_scripts;
 mod rerun;
 mod run_command;
 mod scripts;
+mod stops;
 mod support;
 #[path = "../../tests/src/sweep.rs"]
 mod sweep;
