@@ -25,7 +25,6 @@ mod repository_scripts;
 mod rerun;
 mod run_command;
 mod scripts;
-mod stops;
 mod support;
 #[path = "../../tests/src/sweep.rs"]
 mod sweep;

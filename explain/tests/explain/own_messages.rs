@@ -24,6 +24,7 @@ const FREE_FORM: &[(&str, &str)] = &[
     ("delays.rs", "{}"),
     ("in_use.rs", "{}; retrying"),
     ("audit.rs", "{message}"),
+    ("loopback.rs", "{warning}"),
     ("monitor.rs", "{warning}"),
     ("reload.rs", "{error}; rejecting all certificates until the store is valid"),
     ("reload.rs", "{error}; keeping the previous {}"),

@@ -35,6 +35,10 @@ const PATIENCE_STEPS: u64 = 150;
 /// The size of a write that counts toward a server's limit on bytes.
 const LARGE_VALUE_LEN: usize = 5000;
 
+/// A healthy disk logs at least this many transactions per tick. Each attempt to connect can open
+/// and close a session, so the clients' retries alone would keep a slower disk overloaded.
+const TXNS_PER_TICK_MIN: u64 = 16;
+
 /// The znodes that the leader deletes by itself. No client reads them or their parent.
 const PARENT: &str = "/expiring";
 const LEASE: &str = "/expiring/lease";
@@ -86,14 +90,14 @@ impl Backlogs {
         }
     }
 
-    /// Returns the settings that the run needs.
-    pub(super) fn initial_config(&mut self) -> Vec<Given> {
+    /// Returns the settings that the run needs besides `given`.
+    pub(super) fn initial_config(&mut self, given: &[Given]) -> Vec<Given> {
         if !self.is_enabled {
             return Vec::new();
         }
         vec![
             Given::OutstandingLimit(self.prng.pick(&[1, 4, 16, 1000])),
-            Given::BatchSize(self.prng.pick(&[1, 1, 2, 5])),
+            Given::BatchSize(self.prng.pick(&[1, 1, 2, 5]).max(least_batch_size(given))),
             Given::ExtendedTypes(true),
             Given::ContainerCheck(self.prng.pick(&[50_000, 200_000, 1_000_000])),
         ]
@@ -192,4 +196,19 @@ fn random_stages(prng: &mut Prng) -> Vec<Stage> {
         4 => vec![delete(CONTAINER), Stage::Command(format!("create -c {CONTAINER}"))],
         _ => vec![Stage::Run(prng.below(16)), Stage::Reset, Stage::Run(4), Stage::AwaitConnection],
     }
+}
+
+/// Returns the batch size with which the disks of a run reach [`TXNS_PER_TICK_MIN`].
+fn least_batch_size(given: &[Given]) -> u32 {
+    let mut tick_us = u64::MAX;
+    let mut mean_fsync_us = 0;
+    for setting in given {
+        match setting {
+            Given::Tick(us) => tick_us = *us,
+            Given::FsyncTime(us) => mean_fsync_us += us,
+            Given::FsyncJitter(us) => mean_fsync_us += us / 2,
+            _ => {}
+        }
+    }
+    (TXNS_PER_TICK_MIN * mean_fsync_us).div_ceil(tick_us) as u32
 }

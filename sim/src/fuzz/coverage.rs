@@ -2,6 +2,7 @@
 //! truncates a log says nothing about truncation.
 
 use zablab_core::config::PeerRole;
+use zablab_core::reason::Reason;
 use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::storage::in_memory;
 use zablab_core::storage::txnlog::{LogScanner, ScanResult};
@@ -416,13 +417,19 @@ fn coverage_point(fault: Fault) -> Option<Kind> {
 }
 
 /// Returns a failure if a server stopped in the last step although its disk was not failing,
-/// corrupt or full.
+/// corrupt or full. No such fault excuses a stop for its leader's history, because no schedule
+/// loses a commit.
 pub(crate) fn unexpected_stop(world: &World, events: &[TraceEvent]) -> Option<Failure> {
     let failed = |event: &TraceEvent| matches!(event.what, EventKind::DiskFailed { .. });
     if events.iter().any(failed) {
         return None;
     }
     events.iter().find_map(|event| match (&event.what, event.host) {
+        (EventKind::Stopped { why, .. }, Some(Host::Server(server)))
+            if why.reason == Some(Reason::Diverged) =>
+        {
+            Some(Failure::Gone { server, why: why.text.clone() })
+        }
         (
             EventKind::StartRefused { why } | EventKind::Stopped { why, .. },
             Some(Host::Server(server)),

@@ -121,7 +121,7 @@ impl FuzzRun {
         given.extend(site_faults.initial_config(plan.servers));
         let has_other_plan = incidents.is_planned() || swarm.requires_timely_delivery();
         let mut backlogs = Backlogs::new(plan, has_other_plan);
-        given.extend(backlogs.initial_config());
+        given.extend(backlogs.initial_config(&given));
         let mut voter_wipes = VoterWipes::new(plan, has_other_plan);
         given.extend(voter_wipes.initial_config(plan.servers));
         if plan.defaults != Defaults::ZooKeeper {
