@@ -38,6 +38,11 @@ export const EXCEPTIONS: Exception[] = [
     reason: "Chromium before 124 only gives the error another name.",
   },
   {
+    features: ["canvas-2d"],
+    files: ["lab/export/encode-svg-png.ts"],
+    reason: "Safari before 18.4 applies the weight in `font`, and only does not report it back.",
+  },
+  {
     features: ["window"],
     files: ["teach/present/speaker-notes-window.ts"],
     reason: "A phone may open no window, which the lecture reports.",
