@@ -133,6 +133,13 @@ test.for(BROWSERS)("a class needs no server in %s", async (name, { browser }) =>
   await teacher.evaluate(() => localStorage.clear());
   await teacher.locator("main input[type=file]").setInputFiles([homework, ...codes]);
   await teacher.getByRole("heading", { name: MARKUP }).waitFor();
+  // A student has no total until the written answer is marked.
+  await teacher.getByText(`0 of ${STUDENTS.length} marked`).click();
+  for (const { id } of STUDENTS) {
+    await teacher.getByLabel(`Points for ${id}`).fill("0");
+    await teacher.keyboard.press("Enter");
+  }
+  await teacher.getByText(`${STUDENTS.length} of ${STUDENTS.length} marked`).waitFor();
   const csv = await readFile(await save(teacher, "Download CSV"), "utf8");
   const lines = csv.trim().split("\r\n").slice(1);
   expect(lines.map((line) => line.split(",", 3).join())).toEqual(rows);
