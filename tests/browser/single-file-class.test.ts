@@ -136,8 +136,10 @@ test.for(BROWSERS)("a class needs no server in %s", async (name, { browser }) =>
   // A student has no total until the written answer is marked.
   await teacher.getByText(`0 of ${STUDENTS.length} marked`).click();
   for (const { id } of STUDENTS) {
-    await teacher.getByLabel(`Points for ${id}`).press("0");
-    await teacher.keyboard.press("Tab");
+    const points = teacher.getByLabel(`Points for ${id}`);
+    await points.fill("0");
+    // The automated Firefox does not send this event by itself.
+    await points.dispatchEvent("change");
   }
   await teacher.getByText(`${STUDENTS.length} of ${STUDENTS.length} marked`).waitFor();
   const csv = await readFile(await save(teacher, "Download CSV"), "utf8");
