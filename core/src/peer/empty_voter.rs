@@ -35,14 +35,14 @@ impl Peer {
         }
     }
 
-    /// Tells an empty voter of a notification that has arrived on `conn`, in any role.
+    /// Notifies an empty voter of a notification that has arrived on `conn`, in any role.
     pub(super) fn observe_notification(&mut self, ctx: &Context, from: ServerId, conn: ConnId) {
         if ctx.is_empty_voter() && ctx.members.quorums().is_voter(from) {
             self.empty_voter.on_arrival(from, conn);
         }
     }
 
-    /// Tells an empty voter of a vote, which may be its own, in any role.
+    /// Notifies an empty voter of a vote, which may be its own, in any role.
     pub(super) fn observe_vote(&mut self, ctx: &mut Context, vote: &Vote) {
         if ctx.is_empty_voter() {
             self.empty_voter.notice_history(vote);

@@ -61,7 +61,7 @@ pub fn hide_unused_ids(acl: &mut [Acl]) {
 }
 
 /// Returns whether an id has a password in place of its hash. A server stores that id as it is,
-/// although nobody can authenticate as it.
+/// although no client can authenticate as it.
 pub fn has_plain_password(id: &Id, alg: DigestAlg) -> bool {
     if id.scheme != "digest" || !is_digest_id(&id.id) {
         return false;

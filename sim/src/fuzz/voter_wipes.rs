@@ -132,7 +132,7 @@ impl VoterWipes {
         let stopped = has_role(None);
         self.is_due = false;
 
-        // Of an even number of voters, half are no quorum, so the wait can be needless.
+        // Of an even number of voters, half are not a quorum, so the wait can be needless.
         if stopped.is_some() && others().count() % 2 == 1 && one_in(&mut self.prng, 2) {
             self.is_last = true;
             return Some(wipe(server, true));

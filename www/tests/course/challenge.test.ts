@@ -118,7 +118,7 @@ describe.each(idsOf("break"))("%s", (id) => {
       const outcome = attempt?.outcome;
       const found = outcome && "name" in outcome ? outcome.name : outcome?.is;
       expect.soft(found, moves.join("; ")).toBe(expected);
-      // Whoever takes the advice can still solve the challenge, unless that is impossible.
+      // A learner who takes the advice can still solve the challenge, unless that is impossible.
       if (outcome?.is === "advise" && !challenge.question) {
         for (const move of recovery) await finish(makeMove(attempt, move));
         expect.soft(attempt?.outcome, `after ${expected}`).toEqual({ is: SOLVED });

@@ -37,7 +37,7 @@ pub(crate) struct EmptyVoter {
 enum Sender {
     /// Its latest notification was the first on this connection.
     MayRepeat(ConnId),
-    /// It has sent a second one on some connection. Whatever it repeats later is no older.
+    /// It has sent a second one on some connection. Later repeats are not older.
     Current,
 }
 

@@ -1,4 +1,4 @@
-// What the start page tells a learner who has begun the course. It is loaded on demand.
+// What the start page shows a learner who has begun the course. It is loaded on demand.
 import { describeActivity, progressBefore } from "../../course/map/describe-progress";
 import { activityAddress, nextActivity } from "../../course/outline/next-activity";
 

@@ -1,4 +1,4 @@
-// Tells the tables of two classes apart, although each numbers its students from 1.
+// Distinguishes the tables of two classes, although each numbers its students from 1.
 import { groupBy } from "../../engine/model/group-by";
 import { idKey, namesConflict } from "./names-and-ids";
 import type { Named } from "./student-from-label";

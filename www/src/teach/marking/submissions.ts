@@ -15,7 +15,7 @@ import { attemptOf } from "./table-columns";
 export type Submission = {
   /** Identifies the submission in the browser's storage, whichever other sources there are. */
   key: string;
-  /** The key in releases up to 0.7.0, which did not tell apart a sender's rows without a code. */
+  /** The key in releases up to 0.7.0, which did not distinguish a sender's rows without a code. */
   releasedKey: string;
   /** Equal for equal codes. Without a code, it stands for the row. */
   digest: string;

@@ -1,4 +1,4 @@
-// Hands the run to whoever stores it, whenever it has changed.
+// Passes the run to the storage callback whenever it has changed.
 //
 // A page that is closing cannot wait for the simulator. A command therefore exports its result
 // before showing it, and whatever the user has seen can be stored at once.
