@@ -6,6 +6,7 @@ import { filesOfPart } from "./tests/support/part.ts";
 import { supportedBrowsers } from "./tools/browsers/plugin.ts";
 import { CHUNKS, compileHint } from "./tools/chunks.ts";
 import { compressed } from "./tools/compress.ts";
+import { draft } from "./tools/draft.ts";
 import { firstPaint } from "./tools/first-paint.ts";
 import { gallery } from "./tools/gallery/plugin.ts";
 import { lessonFiles } from "./tools/lessons/plugin.ts";
@@ -69,6 +70,7 @@ export default defineConfig({
     svelte(),
     supportedBrowsers(),
     policy,
+    draft,
     firstRun,
     firstPaint(),
     asyncEarlyScript,

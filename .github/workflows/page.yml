@@ -28,6 +28,7 @@ jobs:
       - run: cargo xtask page
         env:
           VITE_SOURCE_URL: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.sha }}
+      - run: cargo xtask size
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:
           path: www/dist

@@ -7,6 +7,8 @@ import { brotliCompress, constants, gzip } from "node:zlib";
 
 import type { Plugin } from "vite";
 
+import { ifPublished } from "./editions.ts";
+
 /** The single file, pictures and fonts. */
 const ALREADY_COMPRESSED = /^zablab\.html$|\.(png|webp|woff2)$/;
 /** The recorded answers shrink this much. The highest quality takes seconds to save them 1 kB. */
@@ -20,17 +22,17 @@ export const brotli = (bytes: Buffer, quality: number): Promise<Buffer> =>
     },
   });
 
-export async function publishedBrotli(bytes: Buffer): Promise<Buffer> {
+async function publishedBrotli(bytes: Buffer): Promise<Buffer> {
   const quick = await brotli(bytes, 9);
   const isRepetitive = quick.length * REPETITIVE_RATIO < bytes.length;
   return isRepetitive ? quick : brotli(bytes, constants.BROTLI_MAX_QUALITY);
 }
 
-type Compressor = (bytes: Buffer, file: string) => Promise<Buffer>;
+type Compressor = (bytes: Buffer) => Promise<Buffer>;
 
 async function compressFile(file: string, toBrotli: Compressor): Promise<void> {
   const bytes = await readFile(file);
-  const br = await toBrotli(bytes, file);
+  const br = await toBrotli(bytes);
   const gz = await promisify(gzip)(bytes, { level: 9 });
   if (Math.max(br.length, gz.length) >= bytes.length) return;
 
@@ -47,6 +49,6 @@ export async function compressDirectory(dir: string, toBrotli: Compressor): Prom
 export const compressed: Plugin = {
   name: "compressed",
   // `cargo xtask lab` serves over loopback, where compression only costs build time.
-  apply: (_, { command, mode }) => command === "build" && mode !== "lab",
+  apply: ifPublished,
   writeBundle: ({ dir = "dist" }) => compressDirectory(dir, publishedBrotli),
 };

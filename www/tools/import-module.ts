@@ -11,9 +11,14 @@ import { outline } from "./outline/plugin.ts";
 /** `dependencies` are the files that the module imports, directly or not. */
 export type Imported<Module> = { module: Module; dependencies: string[] };
 
-export async function importModule<Module>(path: string): Promise<Imported<Module>> {
+/** The module reads `mode` from `import.meta.env.MODE`. */
+export async function importModule<Module>(
+  path: string,
+  mode = "development",
+): Promise<Imported<Module>> {
   const { module, dependencies } = await runnerImport<Module>(path, {
     configFile: false,
+    mode,
     root: fileURLToPath(new URL("..", import.meta.url)),
     plugins: [svelte(), messages, outline],
   });

@@ -7,6 +7,7 @@ import { fileURLToPath } from "node:url";
 import type { Plugin, Rolldown } from "vite";
 
 import type { OptionalPart } from "../src/ui/keep-offline.ts";
+import { unlessDraft } from "./editions.ts";
 import { isRecording } from "./plugins.ts";
 import { isOpening } from "./stories/openings.ts";
 
@@ -22,16 +23,21 @@ const OPTIONAL_PARTS: Record<OptionalPart, RegExp> = {
 };
 
 /**
- * Recordings only bridge the wait for the simulator. Once that is cached, the service worker
- * answers with an empty module instead. Returns each recording's file with that module.
+ * Recordings only bridge the wait for the simulator. Returns the module that replaces one where
+ * there is no such wait, or null if `id` names another module.
  */
+export function emptyRecording(id: string): string | null {
+  if (isOpening(id)) return "export default null;";
+  return isRecording(id) ? "export default [];" : null;
+}
+
+/** Returns each recording's file, with what the service worker answers once it has the simulator. */
 function emptyRecordings(bundle: Rolldown.OutputBundle): Map<string, string> {
   const modules = new Map<string, string>();
   for (const output of Object.values(bundle)) {
     if (output.type !== "chunk" || output.moduleIds.length !== 1) continue;
-    const [id = ""] = output.moduleIds;
-    if (isOpening(id)) modules.set(output.fileName, "export default null;");
-    else if (isRecording(id)) modules.set(output.fileName, "export default [];");
+    const empty = emptyRecording(output.moduleIds[0] ?? "");
+    if (empty) modules.set(output.fileName, empty);
   }
   return modules;
 }
@@ -49,7 +55,7 @@ const icon = (src: string, sizes: string, purpose = "any") => ({
 
 export const offline: Plugin = {
   name: "offline",
-  apply: "build",
+  apply: unlessDraft,
   transformIndexHtml: () => [
     { tag: "link", attrs: { rel: "manifest", href: `./${MANIFEST}` }, injectTo: "head" },
   ],

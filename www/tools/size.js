@@ -40,14 +40,21 @@ const wasm = usedBy(workers, ".wasm");
 const laterScripts = ofType(".js").filter((file) => !firstView.includes(file));
 const laterWasm = ofType(".wasm").filter((file) => !wasm.includes(file));
 
+// CI tests the modules of `cargo xtask up`, which have limits of their own.
+const isUnoptimized = process.argv.includes("--unoptimized");
+const moduleRow = (what, files, optimized, unoptimized) =>
+  isUnoptimized
+    ? [`${what}, unoptimized`, "gzip", sum(files, gzip), unoptimized]
+    : [what, "brotli", sum(files, brotli), optimized];
+
 // The limits catch accidents. If a plain solution needs more, raise them, and run `npm run bench`.
 const rows = [
   ["HTML and its CSS", "gzip", sum(["index.html", ...styles], gzip), 44 * KB],
   ["scripts of the first view, worker included", "gzip", sum(firstView, gzip), 210 * KB],
   ["fonts", "woff2", sum(ofType(".woff2"), gzip), 100 * KB],
-  ["wasm", "brotli", sum(wasm, brotli), 1150 * KB],
+  moduleRow("wasm", wasm, 1150 * KB, 1700 * KB),
   ["later: the largest script", "gzip", Math.max(...laterScripts.map(gzip)), 150 * KB],
-  ["later: wasm of the log reader", "brotli", sum(laterWasm, brotli), 300 * KB],
+  moduleRow("later: wasm of the log reader", laterWasm, 300 * KB, 385 * KB),
   ["zablab.html", "plain", statSync(new URL("zablab.html", DIST)).size, 10_000 * KB],
 ];
 if (wasm.length === 0) {

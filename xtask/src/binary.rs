@@ -2,10 +2,8 @@
 
 use std::process::Command;
 
-use crate::shell::{Result, cargo, run_lines, run_merged};
-use crate::{os, wrapper};
-
-const MESSAGE_FORMAT: &str = "--message-format=json-render-diagnostics";
+use crate::shell::{Result, cargo};
+use crate::{artifacts, os, wrapper};
 
 /// `cargo zablab` and `cargo zablab-sim`: builds a binary if needed, and runs it.
 pub fn run(arguments: &[String]) -> Result {
@@ -34,15 +32,11 @@ pub fn build_with(mut build: Command, name: &str, print: impl Fn(&str)) -> Resul
     wrapper::enable(&mut build);
     build.args(["build", "--locked", "--profile", "ci", "--workspace", "--bin", name]);
 
-    let mut executable = None;
-    run_merged(build.arg(MESSAGE_FORMAT), |line| {
-        if line.starts_with('{') {
-            executable = parse_executable_path(line).or(executable.take());
-        } else if !line.trim_start().starts_with("Finished ") {
+    executable_of(build, name, |line| {
+        if !line.trim_start().starts_with("Finished ") {
             print(line);
         }
-    })?;
-    executable.ok_or_else(|| format!("cargo reported no executable for {name}"))
+    })
 }
 
 /// Builds the server for release, and returns its path.
@@ -53,20 +47,14 @@ pub fn release() -> Result<std::path::PathBuf> {
 }
 
 /// Runs a cargo command that builds one executable, and returns the executable's path.
-pub fn build_executable(mut build: Command, name: &str) -> Result<String> {
-    let mut executable = None;
-    build.arg(MESSAGE_FORMAT);
-    run_lines(&mut build, |message| {
-        executable = parse_executable_path(message).or(executable.take())
-    })?;
-    executable.ok_or_else(|| format!("cargo reported no executable for {name}"))
+pub fn build_executable(build: Command, name: &str) -> Result<String> {
+    executable_of(build, name, |line| eprintln!("{line}"))
 }
 
-/// The executable's path in one of cargo's JSON messages.
-fn parse_executable_path(message: &str) -> Option<String> {
-    let (_, path) = message.split_once("\"executable\":\"")?;
-    let (path, _) = path.split_once('"')?;
-    Some(path.replace("\\\\", "\\"))
+fn executable_of(mut build: Command, name: &str, print: impl Fn(&str)) -> Result<String> {
+    let executables = artifacts::build(&mut build, print)?;
+    let last = executables.last().ok_or(format!("cargo reported no executable for {name}"))?;
+    Ok(last.path.to_string_lossy().into_owned())
 }
 
 #[cfg(test)]
@@ -75,6 +63,7 @@ mod tests {
 
     use super::*;
     use crate::shell::output;
+    use crate::wasm;
 
     /// The targets for which the server is released. Dependencies differ between targets, so the
     /// tests name each, and have the same result on every host.
@@ -136,11 +125,18 @@ mod tests {
         Ok(())
     }
 
+    /// The draft of the lab has only the simulator's module, which must not be compiled again.
     #[test]
-    fn only_a_binary_has_an_executable() {
-        let binary = r#"{"reason":"compiler-artifact","executable":"/a b/zablab","fresh":true}"#;
-        assert_eq!(parse_executable_path(binary).as_deref(), Some("/a b/zablab"));
-        let library = r#"{"reason":"compiler-artifact","executable":null,"fresh":true}"#;
-        assert_eq!(parse_executable_path(library), None);
+    fn the_simulators_module_has_the_same_features_with_and_without_the_log_reader() -> Result {
+        let tree = |packages: &[&str]| {
+            let mut tree = cargo();
+            tree.args(["tree", "--locked", "--prefix=none", "--no-dedupe", "--format={p}|{f}"]);
+            output(tree.args(["--edges=normal,build", "--target", wasm::TARGET]).args(packages))
+        };
+        let both = tree(&["--package=zablab-wasm", "--package=zablab-explain-wasm"])?;
+        for package in tree(&["--package=zablab-wasm"])?.lines() {
+            assert!(both.lines().any(|line| line == package), "{package}");
+        }
+        Ok(())
     }
 }

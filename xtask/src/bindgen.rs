@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::progress::{Progress, Step};
-use crate::shell::{Result, cargo, output, root, run};
+use crate::shell::{Priority, Result, background_cargo, output, root, run};
 
 /// The version of wasm-bindgen in `wasm/Cargo.toml`. The tools refuse modules of any other.
 const VERSION: &str = "0.2.132";
@@ -67,7 +67,8 @@ fn has_version(printed: &str) -> bool {
 }
 
 fn build_command() -> Command {
-    let mut build = cargo();
+    // It fills the time in which the compiler of the simulator uses only one core.
+    let mut build = background_cargo(Priority::Low);
     build.args(["build", "--locked", "--manifest-path", "xtask/bindgen/Cargo.toml"]);
     build.args(["--target-dir", TARGET_DIR]);
     build

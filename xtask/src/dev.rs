@@ -9,7 +9,7 @@ use std::time::{Duration, SystemTime};
 
 use crate::progress::Progress;
 use crate::shell::{Result, root, run};
-use crate::wasm::{self, Profile};
+use crate::wasm::{self, Module, Profile};
 use crate::{page, stamp};
 
 /// The directories whose files are compiled into the modules.
@@ -20,7 +20,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(500);
 pub fn dev(arguments: &[String]) -> Result {
     let built = source_times();
     let progress = Progress::new();
-    progress.with_heartbeat(|| page::prepare(&progress, Profile::Incremental))?;
+    progress.with_heartbeat(|| page::prepare(&progress, Profile::Incremental, &Module::ALL))?;
 
     thread::spawn(move || rebuild_on_change(built));
     run(page::npm().args(["run", "--silent", "dev", "--", "--clearScreen=false"]).args(arguments))
@@ -37,7 +37,7 @@ fn rebuild_on_change(mut built: Vec<(PathBuf, SystemTime)>) -> ! {
         built = current;
         eprintln!("rebuilding the simulator");
         let progress = Progress::new();
-        match wasm::build_with(&progress, Profile::Incremental) {
+        match wasm::build_with(&progress, Profile::Incremental, &Module::ALL) {
             Ok(()) => eprintln!("rebuilt the simulator in {} s", progress.elapsed().as_secs()),
             Err(_) => eprintln!("the page keeps the previous simulator until the error is fixed"),
         }

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::shell::{Result, at};
+use crate::shell::{Result, at, root};
 
 /// The directories that hold no sources.
 const SKIPPED_DIRS: &[&str] = &["target", "node_modules", ".git", "zablab-data"];
@@ -19,6 +19,16 @@ pub fn empty_dir(path: &Path) -> Result {
         fs::remove_dir_all(path).map_err(at(path))?;
     }
     fs::create_dir_all(path).map_err(at(path))
+}
+
+/// Waits until no other process has the lock `name`, and holds it until the file is dropped.
+pub fn lock(name: &str) -> Result<fs::File> {
+    let directory = root().join("target/locks");
+    fs::create_dir_all(&directory).map_err(at(&directory))?;
+    let path = directory.join(name);
+    let file = fs::File::create(&path).map_err(at(&path))?;
+    file.lock().map_err(at(&path))?;
+    Ok(file)
 }
 
 /// Lists the regular files below `dir` in order, except those in [`SKIPPED_DIRS`].

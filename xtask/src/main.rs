@@ -1,9 +1,10 @@
 //! The repository's build, test and release commands.
 //!
-//! This crate has no dependencies, so that the first command in a fresh clone starts at once.
+//! This crate has only one small dependency, so that the first command in a fresh clone starts at once.
 #![forbid(unsafe_code)]
 
 mod apt;
+mod artifacts;
 mod bench;
 mod binary;
 mod bindgen;
@@ -76,6 +77,7 @@ fn main() -> ExitCode {
     let result = match (command.as_deref(), rest.is_empty()) {
         (Some("lab"), _) => lab::lab(&rest),
         (Some("up"), _) => lab::up(&rest),
+        (Some(lab::draft::COMMAND), true) => lab::draft::complete(),
         (Some("dev"), _) => dev::dev(&rest),
         (Some("run"), _) => binary::run(&rest),
         (Some("bench"), _) => bench::bench(&rest),

@@ -7,7 +7,7 @@ use crate::progress::{Progress, Step};
 use crate::shell::{Result, output, root, run, succeeds};
 use crate::stamp::{self, Stamp};
 use crate::wasm::{self, Module, Profile};
-use crate::{licenses, os};
+use crate::{files, licenses, os};
 
 /// The browser that most tests use.
 pub const CHROMIUM: &str = "/usr/bin/chromium-headless-shell";
@@ -23,6 +23,8 @@ pub enum Edition {
     Published,
     /// Without either, because they take longer than the rest and matter little over loopback.
     Local,
+    /// The local edition without the parts that can follow (`lab::draft`).
+    Draft,
 }
 
 impl Edition {
@@ -30,7 +32,14 @@ impl Edition {
     pub fn profile(self) -> Profile {
         match self {
             Edition::Published => Profile::Published,
-            Edition::Local => Profile::Lab,
+            Edition::Local | Edition::Draft => Profile::Lab,
+        }
+    }
+
+    fn modules(self) -> &'static [Module] {
+        match self {
+            Edition::Published | Edition::Local => &Module::ALL,
+            Edition::Draft => &[Module::Simulator],
         }
     }
 }
@@ -50,12 +59,7 @@ pub fn check_size() -> Result {
 
 /// Builds the page for publishing, in `www/dist`.
 pub fn build() -> Result<PathBuf> {
-    build_whole(&Progress::new(), Edition::Published)
-}
-
-/// Builds the local edition.
-pub fn build_for_lab(progress: &Progress) -> Result<PathBuf> {
-    build_whole(progress, Edition::Local)
+    build_edition(&Progress::new(), Edition::Published)
 }
 
 /// The lab's build has its own directory, so that it is never embedded or published by mistake.
@@ -63,12 +67,14 @@ pub fn output_dir(edition: Edition) -> PathBuf {
     match edition {
         Edition::Published => www_dir().join("dist"),
         Edition::Local => root().join("target/lab/page"),
+        Edition::Draft => root().join("target/lab/draft"),
     }
 }
 
-fn build_whole(progress: &Progress, edition: Edition) -> Result<PathBuf> {
+/// Builds an edition with all that it needs, and returns its directory.
+pub fn build_edition(progress: &Progress, edition: Edition) -> Result<PathBuf> {
     progress.with_heartbeat(|| {
-        prepare(progress, edition.profile())?;
+        prepare(progress, edition.profile(), edition.modules())?;
         if edition == Edition::Published {
             licenses::MODULES.check()?;
         }
@@ -78,12 +84,12 @@ fn build_whole(progress: &Progress, edition: Edition) -> Result<PathBuf> {
 }
 
 /// Installs the npm packages and builds the modules, in parallel.
-pub fn prepare(progress: &Progress, profile: Profile) -> Result {
+pub fn prepare(progress: &Progress, profile: Profile, modules: &[Module]) -> Result {
     // Check that Node.js is installed before compiling anything.
     progress.step(Step::Packages, require_node_and_npm)?;
     std::thread::scope(|scope| {
         let installing = scope.spawn(|| install_packages(progress, "--omit=dev"));
-        let built = wasm::build_with(progress, profile);
+        let built = wasm::build_with(progress, profile, modules);
         installing.join().expect("the thread does not panic").and(built)
     })
 }
@@ -93,7 +99,7 @@ pub fn bundle(edition: Edition) -> Result {
     bundle_with(edition, run)
 }
 
-/// Like [`bundle`] for the published edition, but with a weaker compression of its scripts.
+/// Like [`bundle`] for the published edition, but compresses a copy of the local one, and weakly.
 pub fn bundle_for_tests() -> Result {
     bundle(Edition::Local)?;
 
@@ -104,12 +110,16 @@ pub fn bundle_for_tests() -> Result {
 
 /// Runs the bundler with `run`. The local edition is kept if no source has changed.
 fn bundle_with(edition: Edition, run: impl FnOnce(&mut Command) -> Result) -> Result {
-    if edition == Edition::Published {
-        return run(&mut bundler());
+    let directory = output_dir(edition);
+    match edition {
+        Edition::Published => return run(&mut bundler()),
+        Edition::Draft => return run(&mut local_bundler("draft", &directory)),
+        Edition::Local => {}
     }
 
-    let directory = output_dir(edition);
-    let bundle = || run(&mut local_bundler(&directory));
+    // `cargo xtask up` may be completing its draft.
+    let _lock = files::lock("page")?;
+    let bundle = || run(&mut local_bundler("lab", &directory));
     // The page includes and quotes files from all over the repository.
     let Some(mut files) = stamp::repository_files() else { return bundle() };
     files.extend(Module::ALL.map(Module::stamp_path));
@@ -123,11 +133,11 @@ fn bundler() -> Command {
     npm
 }
 
-fn local_bundler(directory: &Path) -> Command {
+fn local_bundler(mode: &str, directory: &Path) -> Command {
     // npm passes its arguments through a shell, and the workspace's path may contain anything.
     let relative = directory.strip_prefix(root()).expect("the directory is in the workspace");
     let mut npm = bundler();
-    npm.args(["--mode", "lab", "--emptyOutDir", "--outDir"]).arg(Path::new("..").join(relative));
+    npm.args(["--mode", mode, "--emptyOutDir", "--outDir"]).arg(Path::new("..").join(relative));
     npm
 }
 

@@ -80,12 +80,18 @@ impl Status {
 /// The state of a build, shared by its threads and the web server.
 pub struct Progress {
     started: Instant,
+    /// Whether the terminal shows only what the commands print, and not the steps.
+    is_silent: bool,
     steps: Mutex<[Status; Step::ALL.len()]>,
 }
 
 impl Progress {
     pub fn new() -> Progress {
-        Progress { started: Instant::now(), steps: Mutex::default() }
+        Progress { started: Instant::now(), is_silent: false, steps: Mutex::default() }
+    }
+
+    pub fn silent() -> Progress {
+        Progress { is_silent: true, ..Progress::new() }
     }
 
     /// Runs `work` as `step`, and records its outcome.
@@ -147,7 +153,9 @@ impl Progress {
     }
 
     fn print(&self, message: &str) {
-        eprintln!("[{:>3} s] {message}", self.elapsed().as_secs());
+        if !self.is_silent {
+            eprintln!("[{:>3} s] {message}", self.elapsed().as_secs());
+        }
     }
 
     fn lock(&self) -> MutexGuard<'_, [Status; Step::ALL.len()]> {

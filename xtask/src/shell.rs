@@ -25,13 +25,22 @@ pub fn cargo() -> Command {
     in_workspace(Command::new(cargo_path()))
 }
 
+/// How long a build can wait for the CPU, as its value for `nice`.
+#[derive(Clone, Copy)]
+pub enum Priority {
+    /// It is needed once the other builds have finished.
+    Low = 10,
+    /// It is needed last.
+    Lowest = 19,
+}
+
 /// Like [`cargo`], but uses only the CPU time that other commands leave, where `nice` exists.
-pub fn background_cargo() -> Command {
+pub fn background_cargo(priority: Priority) -> Command {
     if !succeeds(Command::new("nice").arg("true")) {
         return cargo();
     }
     let mut nice = Command::new("nice");
-    nice.args(["-n", "19"]).arg(cargo_path());
+    nice.args(["-n", &(priority as u8).to_string()]).arg(cargo_path());
     in_workspace(nice)
 }
 
@@ -87,15 +96,7 @@ pub fn output(command: &mut Command) -> Result<String> {
         .map_err(|_| format!("{}: output is not UTF-8", describe(command)))
 }
 
-/// Runs a command and passes each line of its standard output to `each` as it arrives.
-pub fn run_lines(command: &mut Command, each: impl FnMut(&str)) -> Result {
-    let mut child = command.stdout(Stdio::piped()).spawn().map_err(spawn_error(command))?;
-    read_lines(child.stdout.take().expect("stdout is piped"), each)
-        .map_err(spawn_error(command))?;
-    wait(child, command)
-}
-
-/// Like [`run_lines`], with standard error merged into standard output.
+/// Runs a command, and passes each line of its standard output and error to `each` as it arrives.
 pub fn run_merged(command: &mut Command, each: impl FnMut(&str)) -> Result {
     let failed = spawn_error(command);
     let (reader, writer) = io::pipe().map_err(&failed)?;

@@ -7,10 +7,10 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::apt::{self, apt};
-use crate::bindgen;
 use crate::progress::{Progress, Step};
 use crate::shell::{Result, cargo, output, root, rustc_print, succeeds};
 use crate::stamp::Stamp;
+use crate::{bindgen, files};
 
 pub const TARGET: &str = "wasm32-unknown-unknown";
 /// The compiler of Debian's package `rustc-web`.
@@ -51,39 +51,40 @@ impl Profile {
 
 /// Builds both modules and their bindings.
 pub fn build(profile: Profile) -> Result {
-    build_with(&Progress::new(), profile)
+    build_with(&Progress::new(), profile, &Module::ALL)
 }
 
 /// Compiles the modules and wasm-bindgen in parallel, and generates the bindings.
-pub fn build_with(progress: &Progress, profile: Profile) -> Result {
+pub fn build_with(progress: &Progress, profile: Profile, modules: &[Module]) -> Result {
+    // `cargo xtask up` may be completing its draft.
+    let _lock = files::lock("modules")?;
     std::thread::scope(|scope| {
         let generator = scope.spawn(|| progress.step(Step::Bindgen, || bindgen::build(progress)));
         progress.step(Step::Modules, || {
-            compile(progress, profile)?;
+            compile(progress, profile, modules)?;
             generator.join().expect("the thread does not panic")?;
-            Module::ALL.iter().try_for_each(|module| module.generate_bindings(progress, profile))
+            modules.iter().try_for_each(|module| module.generate_bindings(progress, profile))
         })
     })
 }
 
-fn compile(progress: &Progress, profile: Profile) -> Result {
+fn compile(progress: &Progress, profile: Profile, modules: &[Module]) -> Result {
     if profile != Profile::Published {
         let mut build = wasm_cargo("build", profile)?;
-        return progress.run(Step::Modules, build.args(all_packages()));
+        return progress.run(Step::Modules, build.args(packages(modules)));
     }
 
     // Cargo optimizes at link time only if a package builds no Rust library besides.
-    Module::ALL.iter().try_for_each(|module| {
+    modules.iter().try_for_each(|module| {
         let mut build = wasm_cargo("rustc", profile)?;
         build.args(["--package", module.package(), "--lib", "--crate-type", "cdylib"]);
         progress.run(Step::Modules, &mut build)
     })
 }
 
-/// Returns cargo's options that select both modules. One alone has other features of their shared
-/// dependencies, for which the simulator would be compiled again.
-fn all_packages() -> impl Iterator<Item = &'static str> {
-    Module::ALL.into_iter().flat_map(|module| ["--package", module.package()])
+/// Returns cargo's options that select `modules`.
+fn packages(modules: &[Module]) -> impl Iterator<Item = &'static str> {
+    modules.iter().flat_map(|module| ["--package", module.package()])
 }
 
 impl Module {
@@ -117,11 +118,7 @@ impl Module {
 pub fn test_command(profile: Profile) -> Result<Command> {
     let mut test = wasm_cargo("test", profile)?;
     test.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", bindgen::test_runner());
-    match profile {
-        Profile::Published => test.args(["--package", Module::Simulator.package()]),
-        Profile::Lab | Profile::Incremental => test.args(all_packages()),
-    };
-    test.arg("--lib");
+    test.args(packages(&[Module::Simulator])).arg("--lib");
     // The libraries are already optimized. Optimizing them again at link time would not pay off.
     test.arg(format!("--config=profile.{}.package.zablab-wasm.opt-level=0", profile.name()));
     Ok(test)

@@ -11,6 +11,7 @@
   import { acceptLogs } from "../real/logs/intake";
   import { acceptFiles } from "../ui/file-drop.svelte";
   import Lazy from "../ui/Lazy.svelte";
+  import { isDraft } from "../ui/draft";
   import LazyComponent from "../ui/LazyComponent.svelte";
   import {
     galleryRouteOf,
@@ -103,7 +104,11 @@
   <LazyComponent load={() => import("../manual/Legend.svelte")} />
 {:else if route.name === "logs"}
   <SiteHeader {settings} page="logs" />
-  <LazyComponent load={() => import("../real/logs/LogsPage.svelte")} />
+  {#if isDraft()}
+    <main><LazyComponent load={() => import("../ui/StillBuilding.svelte")} /></main>
+  {:else}
+    <LazyComponent load={() => import("../real/logs/LogsPage.svelte")} />
+  {/if}
 {:else if route.name === "recording"}
   <LazyComponent load={() => import("./RecordingPage.svelte")} {settings} />
 {:else if route.name === "lesson"}

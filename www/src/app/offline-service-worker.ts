@@ -1,4 +1,5 @@
 import { simulatorDownloaded } from "../engine/worker-client";
+import { draftCompleted } from "../ui/draft";
 
 /** Lets the first view load before the service worker downloads everything else. */
 const DELAY_MS = 3000;
@@ -18,6 +19,7 @@ export function enableOffline(): (() => void) | undefined {
   if (isFramed || !import.meta.env.PROD || !("serviceWorker" in navigator)) return undefined;
   const timer = setTimeout(async () => {
     await simulatorDownloaded();
+    await draftCompleted();
     // After a failure, the next visit tries again.
     navigator.serviceWorker.register("./sw.js").catch(() => undefined);
   }, DELAY_MS);

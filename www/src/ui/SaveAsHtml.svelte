@@ -7,6 +7,7 @@
   } from "../engine/model/storage/saved-page";
   import { t } from "../i18n/t.svelte";
   import { download, fileName } from "./download";
+  import { draftCompleted, isDraft } from "./draft";
   import Icon from "./Icon.svelte";
   import { loadSingleFile } from "./single-file";
 
@@ -41,6 +42,7 @@
     busy = true;
     const file = fileName(name, `${kind}.html`);
     try {
+      await draftCompleted();
       const page = withRoute(await loadSingleFile(), route, name);
       download(file, forStudents ? withoutTeachersPart(page) : page, "text/html");
       onsaved?.();
@@ -62,4 +64,5 @@
 >
   <Icon name="download" size={16} />{busy ? t("share.html.busy") : (label ?? t("share.html"))}
 </button>
+{#if busy && isDraft()}<p class="muted" role="status">{t("draft.building")}</p>{/if}
 {#if error}<p class="text-danger" role="alert">{t(`share.html.${error}`)}</p>{/if}

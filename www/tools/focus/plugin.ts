@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 
 import type { Plugin } from "vite";
 
+import { ifPublished } from "../editions.ts";
 import { importModule } from "../import-module.ts";
 import type { ScenarioText } from "../../src/course/stories/scenario-text.ts";
 import { resolvedTopic, topicNames } from "../stories/plugin.ts";
@@ -21,7 +22,7 @@ let errors: Promise<string[]> | undefined;
 
 export const focusCheck: Plugin = {
   name: "focus-check",
-  apply: (_, { command, mode }) => command === "build" && mode !== "lab",
+  apply: ifPublished,
   watchChange: () => void (errors = undefined),
   async buildStart() {
     const report = (await (errors ??= findErrors())).join("\n");

@@ -6,7 +6,7 @@ import { findScenario } from "../../src/manual/scenarios";
 import { STORIES, STORY_ROWS, TOUR } from "../../src/course/stories/stories";
 import { type Article, loadArticles } from "../../src/manual/texts";
 import { drawCover } from "./cover";
-import { coverStatesOf } from "./cover-states";
+import { coverStatesOf, sourcesOf } from "./cover-states";
 import { localize } from "./localize";
 import { drawRecaps } from "./recaps";
 
@@ -19,6 +19,9 @@ export const errors: Error[] = [];
 /** "Zab in ten minutes" has twenty screens. */
 const MINUTES_PER_SCREEN = 0.5;
 
+/** The pictures need every story and lesson to be played, so a draft has none (tools/draft.ts). */
+const hasPictures = import.meta.env.MODE !== "draft";
+
 const storyCovers: Covers = {};
 const exampleCovers: Covers = {};
 
@@ -29,7 +32,7 @@ export const modules: Record<string, unknown> = {
   examples: await exampleRows(),
   "story-covers": storyCovers,
   "example-covers": exampleCovers,
-  recaps: await drawRecaps(errors),
+  recaps: hasPictures ? await drawRecaps(errors) : {},
 };
 
 async function storyCards(): Promise<StoryCards> {
@@ -72,11 +75,16 @@ async function cardsOf(entries: Entry[]): Promise<Card[]> {
   return cards;
 }
 
-async function cardOf({ path, example }: Entry): Promise<Card> {
-  const [scenario = ""] = path.split("/");
-  const { text, states } = await coverStatesOf(scenario);
+async function drawCovers(scenario: string): Promise<void> {
+  const states = await coverStatesOf(scenario);
   const covers = STORIES.includes(scenario) ? storyCovers : exampleCovers;
   covers[scenario] ??= await localize(() => states.map(drawCover));
+}
+
+async function cardOf({ path, example }: Entry): Promise<Card> {
+  const [scenario = ""] = path.split("/");
+  const { text } = await sourcesOf(scenario);
+  if (hasPictures) await drawCovers(scenario);
 
   // The tour's banner says what it covers.
   const question = scenario === TOUR ? null : text.question;

@@ -34,8 +34,6 @@ export type CoverState = {
   hidesEpochs?: boolean;
 };
 
-type Covers = { text: WrittenScenario; states: CoverState[] };
-
 const read = (path: string): Promise<string> =>
   readFile(new URL(`../../../${path}`, import.meta.url), "utf8");
 
@@ -46,20 +44,25 @@ const quorumsAt = foldFrames<CoverState["quorums"]>(
 );
 
 /** Many examples are also stories. */
-const cache = new Map<string, Covers>();
+const cache = new Map<string, CoverState[]>();
 
-/** Returns the screens with `@cover`, or else the last screen. */
-export async function coverStatesOf(id: string): Promise<Covers> {
-  const cached = cache.get(id);
-  if (cached) return cached;
-
+/** Returns a scenario's texts and the path of its script. */
+export async function sourcesOf(id: string): Promise<{ text: WrittenScenario; file: string }> {
   const scenario = findScenario(id);
   if (!scenario) throw new Error("lessons/scenarios has no such scenario");
   const directory = `lessons/scenarios/${scenario.topic}`;
   const text = (await readTopic(scenario.topic)).find(({ key }) => key === id);
   if (!text?.screens.length) throw new Error(`${directory}/en.md has no screen for it`);
+  return { text, file: fileOf(scenario) };
+}
 
-  const script = await read(fileOf(scenario));
+/** Returns the screens with `@cover`, or else the last screen. */
+export async function coverStatesOf(id: string): Promise<CoverState[]> {
+  const cached = cache.get(id);
+  if (cached) return cached;
+
+  const { text, file } = await sourcesOf(id);
+  const script = await read(file);
   const marked = text.screens.filter(({ look }) => look.isCover);
   // The order of the servers also depends on the partitions after a screen.
   const { record, marks } = await playScript(script);
@@ -68,8 +71,8 @@ export async function coverStatesOf(id: string): Promise<Covers> {
     if (position === undefined) throw new Error(`its script has no mark ${key}`);
     return coverStateAt(record, position, look, en.paragraphs.join(" "));
   });
-  cache.set(id, { text, states });
-  return { text, states };
+  cache.set(id, states);
+  return states;
 }
 
 /** Plays a script to its end, and returns its frames and the positions of its marks. */

@@ -16,8 +16,8 @@ const LESSONS = here("../../../lessons");
 /** The cards, and the files that they depend on. */
 type Drawing = { cards: typeof import("./cards"); files: string[] };
 
-async function drawCards(): Promise<Drawing> {
-  const { module, dependencies } = await importModule<Drawing["cards"]>(here("cards.ts"));
+async function drawCards(mode: string): Promise<Drawing> {
+  const { module, dependencies } = await importModule<Drawing["cards"]>(here("cards.ts"), mode);
   const names = await readdir(LESSONS, { recursive: true });
   const sources = names.filter((name) => /\.(md|txt)$/.test(name));
   return {
@@ -38,7 +38,7 @@ export const gallery: Plugin = {
   load: {
     filter: { id: /^.gallery:/ },
     async handler(id) {
-      const { cards, files } = await (drawing ??= drawCards());
+      const { cards, files } = await (drawing ??= drawCards(this.environment.config.mode));
       const { modules, errors } = cards;
       for (const file of files) this.addWatchFile(file);
 

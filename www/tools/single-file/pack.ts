@@ -8,6 +8,7 @@ import { type Plugin, transformWithOxc } from "vite";
 
 import { compileBrowserCheck } from "../browsers/plugin.ts";
 import { REQUIREMENT } from "../browsers/supported.ts";
+import { unlessDraft } from "../editions.ts";
 import { LICENSES_FILE } from "../licenses.ts";
 import { isOpening } from "../stories/openings.ts";
 import type { Entry, Index, PartIndex } from "./archive.ts";
@@ -133,7 +134,7 @@ async function pack(
 
 export const singleFile: Plugin = {
   name: "single-file",
-  apply: "build",
+  apply: unlessDraft,
   // Runs before compressed copies are added to the assets.
   writeBundle: {
     order: "pre",

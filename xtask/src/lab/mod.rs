@@ -3,6 +3,7 @@
 //! Both commands open the HTTP port first and serve a progress page until the lab is built.
 //! `up` also builds the server, and then hands the port over to `zablab up`.
 
+pub mod draft;
 mod server;
 mod status;
 
@@ -10,8 +11,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::{Arc, mpsc};
 
+use crate::page::Edition;
 use crate::progress::Progress;
-use crate::shell::{Result, background_cargo, root};
+use crate::shell::{Priority, Result, background_cargo, root};
 use crate::{binary, os, page};
 use server::Server;
 
@@ -28,7 +30,10 @@ pub fn lab(arguments: &[String]) -> Result {
         _ => return Err(USAGE.into()),
     }
     let (server, progress) = start(arguments, false)?;
-    build(&server, &progress, &format!("ready {}", server.url()));
+    let page = build(&server, &progress, &format!("ready {}", server.url()));
+    if page.is_some_and(|page| draft::is_draft(&page)) {
+        draft::complete_in_background()?;
+    }
     server.run_forever()
 }
 
@@ -46,7 +51,7 @@ pub fn up(arguments: &[String]) -> Result {
     }
     if options(arguments).any(|word| word == "--temporary") {
         // The port is not known yet, so there is no progress page.
-        let page = page::build_for_lab(&Progress::new())?;
+        let page = page::build_edition(&Progress::new(), Edition::Local)?;
         return exec_up(&binary::build("zablab")?, arguments, Some(&page));
     }
 
@@ -55,7 +60,7 @@ pub fn up(arguments: &[String]) -> Result {
     let (sender, messages) = mpsc::channel();
     let building = std::thread::spawn(move || {
         let print = |line: &str| _ = sender.send(line.to_owned());
-        binary::build_with(background_cargo(), "zablab", print)
+        binary::build_with(background_cargo(Priority::Lowest), "zablab", print)
     });
 
     let ready = format!("the lab is ready at {}; building the server", server.url());
@@ -70,6 +75,10 @@ pub fn up(arguments: &[String]) -> Result {
     let executable = building.join().expect("the thread does not panic").map_err(|error| {
         format!("cannot build the server: {error}\n`cargo xtask lab` runs the lab without it")
     })?;
+    // Not sooner, so that it does not delay the servers.
+    if draft::is_draft(&page) {
+        draft::complete_in_background()?;
+    }
     // The listener is closed on exec, which frees the port.
     exec_up(&executable, arguments, Some(&page))
 }
@@ -84,7 +93,7 @@ fn start(arguments: &[String], offers_live: bool) -> Result<(Server, Arc<Progres
 /// Builds the lab, serves it, prints `ready`, and returns its directory. After a failure, the
 /// status page stays in place.
 fn build(server: &Server, progress: &Progress, ready: &str) -> Option<PathBuf> {
-    match page::build_for_lab(progress) {
+    match draft::build_soonest(progress) {
         Ok(page) => {
             server.publish(&page);
             println!("{ready}");

@@ -3,7 +3,6 @@
 //! A layer is a set of tasks. Tasks run concurrently as their prerequisites finish, and a failure
 //! stops only the tasks that depend on it.
 
-mod artifacts;
 mod containers;
 mod counts;
 mod directories;

@@ -97,7 +97,7 @@ fn command_for(target: &Target, name: &str) -> Result<Command> {
             page::ensure_npm_packages()?;
             install::install_chromium()?;
             let mut test = plan::npm("test:browser");
-            test.env("ZABLAB_PAGE", page::build_for_lab(&Progress::new())?);
+            test.env("ZABLAB_PAGE", page::build_edition(&Progress::new(), Edition::Local)?);
             test.env("ZABLAB", binary::build("zablab")?);
             test
         }

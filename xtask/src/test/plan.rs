@@ -7,6 +7,7 @@ use super::part::Part;
 use super::task::{Context, Task};
 use super::{containers, python, readme, rust, rustdoc};
 use crate::shell::{Result, cargo, root};
+use crate::wasm::Profile;
 use crate::{bindgen, install, page, tidy, upgrade, wasm};
 
 /// The name and description of each layer.
@@ -66,7 +67,7 @@ pub const TASKS: &[Task] = &[
     after_up(setup("npm", &[], |_| {
         page::require_node_and_npm().and_then(|()| page::ensure_npm_packages())
     })),
-    after_up(setup("module", &[], |it| wasm::build(it.page.profile()))),
+    after_up(setup("module", &[], |it| wasm::build(it.module_profile()))),
     setup("bundle", &["npm", "module"], |it| match it.part {
         Part::Sample | Part::Whole => page::bundle(it.page),
         Part::Rest => page::bundle_for_tests(),
@@ -81,7 +82,7 @@ pub const TASKS: &[Task] = &[
     Task {
         after: &["build"],
         ..task("wasm", "bindings", &["npm", "test-runner"], |it| {
-            it.run_tests([wasm::test_command(it.page.profile())?])
+            it.run_tests([wasm::test_command(it.module_profile())?])
         })
     },
     sampled(task("process", "process", &["build", "curl", "strace", "sandbox"], rust::process)),
@@ -115,7 +116,7 @@ pub const TASKS: &[Task] = &[
     after_interop(sampled(task("sim", "fuzz", &["build"], rust::fuzz))),
     task("unit", "examples", &["build"], rust::examples),
     task("release", "embedded", &["build", "bundle"], rust::embedded_page),
-    task("release", "size", &["bundle"], |it| it.run(&mut npm("size"))),
+    task("release", "size", &["bundle"], size),
     task("format", "rustfmt", &["rust-tools"], |it| {
         it.run(cargo().args(["fmt", "--all", "--check"]))
     }),
@@ -166,6 +167,14 @@ pub fn npm(script: &str) -> Command {
     let mut npm = page::npm();
     npm.args(["run", "--silent", script]);
     npm
+}
+
+fn size(context: &mut Context) -> Result {
+    let mut size = npm("size");
+    if context.module_profile() != Profile::Published {
+        size.args(["--", "--unoptimized"]);
+    }
+    context.run(&mut size)
 }
 
 fn browser(context: &mut Context) -> Result {

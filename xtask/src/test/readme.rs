@@ -6,15 +6,20 @@
 use std::io::{BufRead, BufReader};
 use std::net::{Ipv4Addr, TcpListener};
 use std::process::{Child, Command, Stdio};
+use std::thread;
+use std::time::{Duration, Instant};
 
 use super::task::Context;
 use crate::files::{empty_dir, read};
-use crate::page::Edition;
-use crate::page::output_dir;
+use crate::page::{Edition, SINGLE_FILE, output_dir};
 use crate::shell::{Result, cargo, output, root, succeeds};
 
 /// The HTTP port, and the client, quorum and election ports of three servers.
 const DEFAULT_PORTS: [u16; 10] = [8080, 2181, 2182, 2183, 3181, 3182, 3183, 4181, 4182, 4183];
+
+/// The tag of `www/tools/draft.ts`.
+const DRAFT_TAG: &str = "<meta name=\"draft\"";
+const COMPLETION_LIMIT: Duration = Duration::from_mins(15);
 
 /// A running `cargo xtask up`, which stops with its servers on drop.
 struct Up(Child);
@@ -34,7 +39,7 @@ pub fn up(context: &mut Context) -> Result {
         context.print(&line);
         match line.split_whitespace().collect::<Vec<_>>()[..] {
             ["server", _, _, "pid", _, address, ..] => servers.push(address.to_owned()),
-            ["ready", url] => return check_lab(url).and_then(|()| check_servers(&servers)),
+            ["ready", url] => return check_servers(&servers).and_then(|()| check_lab(url)),
             _ => {}
         }
     }
@@ -57,10 +62,22 @@ fn start(context: &Context) -> Result<Up> {
 
 /// If the lab fails to build, `up` still starts, and serves an error page in its place.
 fn check_lab(url: &str) -> Result {
-    let page = output(Command::new("curl").args(["-fsS", "--noproxy", "*", "-m", "60", url]))?;
-    let built = output_dir(Edition::Local).join("index.html");
-    if page != read(&built)? {
-        return Err(format!("{url} does not serve {}", built.display()));
+    let (address, _) = url.rsplit_once('/').ok_or(format!("{url} is not an address"))?;
+    let get = |name: &str| {
+        let mut curl = Command::new("curl");
+        output(curl.args(["-fsS", "--noproxy", "*", "-m", "60", &format!("{address}/{name}")]))
+    };
+
+    let start = Instant::now();
+    while get("")?.contains(DRAFT_TAG) && start.elapsed() < COMPLETION_LIMIT {
+        thread::sleep(Duration::from_millis(500));
+    }
+
+    for name in ["index.html", SINGLE_FILE] {
+        let built = output_dir(Edition::Local).join(name);
+        if get(name)? != read(&built)? {
+            return Err(format!("{address} does not serve {}", built.display()));
+        }
     }
     Ok(())
 }

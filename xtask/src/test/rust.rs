@@ -7,10 +7,10 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::sync::OnceLock;
 
-use super::artifacts::{Executable, Kind};
 use super::part::Part;
 use super::task::Context;
-use crate::shell::{Result, cargo, root, run_merged};
+use crate::artifacts::{self, Executable, Kind};
+use crate::shell::{Result, cargo, root};
 use crate::wrapper;
 
 /// The test target that starts server processes.
@@ -53,20 +53,12 @@ pub fn workspace(subcommand: &str) -> Command {
 /// Compiles every target. CI leaves out the benchmarks, which no test runs and Clippy checks.
 pub fn build(context: &mut Context) -> Result {
     let mut build = workspace("build");
-    build.args(["--bins", "--tests", "--examples", "--message-format=json-render-diagnostics"]);
+    build.args(["--bins", "--tests", "--examples"]);
     if context.part == Part::Whole {
         build.arg("--all-targets");
     }
 
-    let mut executables = Vec::new();
-    run_merged(&mut build, |line| {
-        if line.starts_with('{') {
-            executables.extend(Executable::parse(line));
-        } else {
-            context.print(line);
-        }
-    })?;
-
+    let mut executables = artifacts::build(&mut build, |line| context.print(line))?;
     executables.sort_by(|a, b| (&a.package_dir, &a.name).cmp(&(&b.package_dir, &b.name)));
     EXECUTABLES.get_or_init(|| executables);
     Ok(())

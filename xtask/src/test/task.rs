@@ -6,6 +6,7 @@ use super::counts::Counts;
 use super::part::{self, Part};
 use crate::page::Edition;
 use crate::shell::{Result, run_merged};
+use crate::wasm::Profile;
 
 /// A check, a group of tests, or a setup step that other tasks need.
 pub struct Task {
@@ -42,6 +43,12 @@ pub struct Context {
 impl Context {
     pub fn new(name: &'static str, Options { page, part, rotation }: Options) -> Context {
         Context { name, page, part, rotation, counts: Counts::default() }
+    }
+
+    /// Returns the profile of the modules that are tested. Optimizing them for publishing would
+    /// take a sixth of CI's time.
+    pub fn module_profile(&self) -> Profile {
+        if self.part == Part::Whole { self.page.profile() } else { Profile::Lab }
     }
 
     /// Runs a command and counts the tests that it reports.

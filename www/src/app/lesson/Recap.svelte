@@ -7,10 +7,13 @@
   import { COVER } from "../../course/stories/cards";
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import Marks from "../../stage/pieces/Marks.svelte";
+  import { isDraft } from "../../ui/draft";
+  import LazyComponent from "../../ui/LazyComponent.svelte";
 
   let { lesson }: { lesson: LessonId } = $props();
 </script>
 
+{#if isDraft()}<LazyComponent load={() => import("../../ui/StillBuilding.svelte")} />{/if}
 <ol class="plain-list" aria-label={t("lesson.recap")} data-recap>
   {#each recaps[lesson] ?? [] as frame (frame.step)}
     {const { line, marks } = $derived(frame[currentLanguage()])}

@@ -7,6 +7,7 @@
   import TourBanner from "../../course/stories/TourBanner.svelte";
   import { t } from "../../i18n/t.svelte";
   import { viewport } from "../../ui/breakpoints.svelte";
+  import { isDraft } from "../../ui/draft";
   import Lazy from "../../ui/Lazy.svelte";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import { SECTIONS } from "../../ui/navigation";
@@ -44,6 +45,7 @@
     <GalleryFilters current={filter} />
     <p class="muted">{t(`gallery.${filter}.about`)}</p>
   </header>
+  {#if isDraft()}<LazyComponent load={() => import("../../ui/StillBuilding.svelte")} />{/if}
   {#if filter === "stories"}
     {#if stories.tour}<TourBanner card={stories.tour} />{/if}
     <CardRows rows={stories.rows} />
