@@ -13,11 +13,13 @@ import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import { readingTime } from "../../src/i18n/caption";
 import { openScenario } from "../../src/manual/open-scenario";
 import { openSource } from "../../src/teach/playlist/open-source";
+import { t } from "../../src/i18n/t.svelte";
 import { parseBeats } from "../../tools/stories/parse-beats";
 import { drawFrames, stubFrames } from "../support/animation-frames";
 import { defined } from "../support/defined";
 import { realPort } from "../support/real";
 import { SERVING } from "../support/scripted";
+import { said } from "../support/wording";
 
 const parsed = (selector: string) =>
   defined(parseBeats("m", { en: [`@beat ${selector}: It votes: 1:2.`], "zh-CN": ["@beat 甲"] })[0]);
@@ -227,9 +229,9 @@ describe("a story's player", () => {
       await pass(100);
       if (player.caption) captions.add(plainTextOf(player.caption));
     }
-    expect([...captions][0]).toBe("S3, the leader, crashes.");
-    expect(captions).toContain("S2 sends its vote.");
-    expect([...captions].join()).toContain("S2 wins the election");
+    expect([...captions][0]).toBe(t("step.phase.crash.leader", { host: "S3" }));
+    expect(captions).toContain(t("travel.vote", { from: "S2", count: 1 }));
+    expect([...captions]).toContainEqual(said("step.phase.win", { host: "S2" }));
     expect([player.isFinished, lab.playing]).toEqual([true, false]);
   });
 

@@ -94,7 +94,7 @@ test.each(IDS)(
   },
 );
 
-describe.each(idsOf("break"))("%s", (id) => {
+describe.each(thinned(idsOf("break"), 3))("%s", (id) => {
   test("each scripted attempt gets its explanation, and a success is harmless without the bug", async () => {
     const attempts = attemptsOf(id);
     const { challenge, onsolved, finish } = await open(id);

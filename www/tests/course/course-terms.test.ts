@@ -99,3 +99,11 @@ test("no lesson tells a reader to click, because a touch screen has no mouse", a
       expect.soft(text, place).not.toMatch(/\bclick/i);
   }
 });
+
+test("no count mixes a word with a number, as in “three of 3”", async () => {
+  const word = "(two|three|four|five|six|seven|eight|nine)";
+  const mixed = new RegExp(`\\b${word} of (the )?[{\\d]|[\\d}] of (the )?${word}\\b`, "i");
+  const lessons = LESSONS.map(async (id) => passagesOf(id, (await loadTexts(id)).en));
+  const passages = (await Promise.all(lessons)).flat();
+  expect(passages.filter(({ text }) => mixed.test(text))).toEqual([]);
+});

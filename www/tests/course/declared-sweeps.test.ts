@@ -11,12 +11,13 @@ import { Lab } from "../../src/engine/model/lab.svelte";
 import { type DeclaredTopic, parseTopic } from "../../src/engine/model/reruns/parse-topic";
 import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
 import { Sweep } from "../../src/engine/model/reruns/sweep.svelte";
-import type { SweepResult } from "../../src/engine/types";
-import { microsOf, sceneOf, valueText, wordBands } from "../../src/lab/what-if/wording";
+import type { Band, Phrase, SweepResult } from "../../src/engine/types";
+import { microsOf, valueText } from "../../src/lab/what-if/wording";
 import { loadScenarioTexts } from "../../src/manual/load-scenario-texts";
 import { findScenario } from "../../src/manual/scenarios";
 import { scriptOf } from "../../src/manual/scripts";
 import { defined } from "../support/defined";
+import { thinned } from "../support/part";
 import { realPort } from "../support/real";
 
 type Declared = { name: string; script: string; topic: DeclaredTopic };
@@ -50,13 +51,29 @@ async function storySweeps(): Promise<Declared[]> {
   return found;
 }
 
+/** The keys of a band's sentences, each with its arguments, as in "outcome.result OK c1". */
+function outcomeOf({ ending, facts }: Band): string {
+  const valuesOf = (args: object): string[] =>
+    Object.values(args).flatMap((arg: unknown) =>
+      arg instanceof Object ? valuesOf(arg) : String(arg),
+    );
+  const withParts = (phrase: Phrase): Phrase[] => [
+    phrase,
+    ...(phrase.parts ?? []).flatMap(([, part]) => withParts(part)),
+  ];
+  return [...(ending ? [ending] : []), ...facts.flatMap(withParts)]
+    .map(({ key, args }) => [key, ...valuesOf(args)].join(" "))
+    .join("; ");
+}
+
 /** A band of values reads "1–5, 2–10 s: OUTCOME", with its measurements in whole seconds. */
-function describeBands(lab: Lab, result: SweepResult): string[] {
+function describeBands(result: SweepResult): string[] {
   const seconds = (point: number): number =>
     Math.round((microsOf(result.points[point]?.measure ?? { is: "nothing" }) ?? Infinity) / 1e6);
-  const bands = wordBands(sceneOf(lab), result).filter(({ tone }) => tone !== "unknown");
-  return bands.map(({ first, last, lines }) => {
-    const outcome = lines.join(". ");
+  const bands = result.bands.filter(({ tone }) => tone !== "unknown");
+  return bands.map((band) => {
+    const { first, last } = band;
+    const outcome = outcomeOf(band);
     if (!result.unit) return outcome;
     const range = `${valueText(result, first)}–${valueText(result, last)}`;
     return `${range}, ${seconds(first)}–${seconds(last)} s: ${outcome}`;
@@ -68,23 +85,26 @@ test("lessons/sweeps.tsv has the claims of each sweep, and no others", () => {
   expect(namesOf(CLAIMS)).toEqual(namesOf(DECLARED));
 });
 
-test.each(DECLARED)("$name shows what its text claims", async ({ name, script, topic }) => {
-  const lab = new Lab(realPort());
-  await lab.opener.openPlayed(script, 0);
-  await lab.player.reach(lab.preparedSteps);
-  const sweep = new Sweep(lab, { isTrack: true });
-  await sweep.open({ ...topic, end: lab.preparedSteps });
+test.each(thinned(DECLARED, 5))(
+  "$name shows what its text claims",
+  async ({ name, script, topic }) => {
+    const lab = new Lab(realPort());
+    await lab.opener.openPlayed(script, 0);
+    await lab.player.reach(lab.preparedSteps);
+    const sweep = new Sweep(lab, { isTrack: true });
+    await sweep.open({ ...topic, end: lab.preparedSteps });
 
-  expect([sweep.status, sweep.error]).toEqual(["done", null]);
-  if (topic.fault) expect(sweep.fault?.action).toContain(topic.fault);
-  const own = CLAIMS.filter((claim) => claim.name === name);
-  const claims = own.map(({ band }): unknown => expect.stringMatching(band));
-  const result = defined(sweep.result);
-  expect(describeBands(lab, result)).toEqual(claims);
-  const borders = result.unit === "us" ? result.bands.slice(1) : [];
-  expect(borders.filter(({ first }) => !result.points[first]?.is_edge)).toEqual([]);
-  lab.dispose();
-});
+    expect([sweep.status, sweep.error]).toEqual(["done", null]);
+    if (topic.fault) expect(sweep.fault?.action).toContain(topic.fault);
+    const own = CLAIMS.filter((claim) => claim.name === name);
+    const claims = own.map(({ band }): unknown => expect.stringMatching(band));
+    const result = defined(sweep.result);
+    expect(describeBands(result)).toEqual(claims);
+    const borders = result.unit === "us" ? result.bands.slice(1) : [];
+    expect(borders.filter(({ first }) => !result.points[first]?.is_edge)).toEqual([]);
+    lab.dispose();
+  },
+);
 
 test.each(LESSONS)("in the course, %s has no step between a sweep and its end", async (id) => {
   const content = await loadLesson(id);

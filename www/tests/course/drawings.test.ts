@@ -13,6 +13,7 @@ import { loadTopicTexts } from "../../src/manual/load-scenario-texts";
 import { findScenario } from "../../src/manual/scenarios";
 import { scriptOf } from "../../src/manual/scripts";
 import { ephemeralNotes } from "../../src/stage/ensemble/reason-notes";
+import { t } from "../../src/i18n/t.svelte";
 import { parseScenarioTexts } from "../../tools/stories/parse-texts";
 import { defined } from "../support/defined";
 import { stepPictureAt } from "../support/step-pictures";
@@ -63,33 +64,50 @@ test.each(STORY_ROWS.outages)("the answer of %s has a drawing", async (id) => {
 });
 
 test("each member list has its own count", async () => {
-  const old = ["The zoo.cfg of S1–S3 lists 3 servers", "3 of 3 for S3: a quorum"];
-  const seven = "lists 7 servers";
+  const old = [
+    t("drawing.list", { servers: "S1–S3", all: 3 }),
+    t("drawing.voters.enough", { have: 3, all: 3, server: "S3" }),
+  ];
+  const seven = (servers: string): string => t("drawing.list", { servers, all: 7 });
   expect(await countsAt("second-ensemble", "one")).toEqual([old]);
   expect(await countsAt("second-ensemble", "waiting")).toEqual([
     old,
-    [`The zoo.cfg of S5–S7 ${seven}`, "3 of 7 for S7: needs 4"],
+    [seven("S5–S7"), t("drawing.voters.needs", { have: 3, all: 7, server: "S7", need: 4 })],
   ]);
   expect(await countsAt("second-ensemble", "controllers")).toEqual([
     old,
-    [`The zoo.cfg of S4–S7 ${seven}`, "4 of 7 for S7: a quorum"],
+    [seven("S4–S7"), t("drawing.voters.enough", { have: 4, all: 7, server: "S7" })],
   ]);
   expect(await countsAt("second-ensemble-fixed", "point")).toEqual([
     old,
-    ["The zoo.cfg of S4 lists 4 servers", "4 of 4 for S3: a quorum"],
+    [
+      t("drawing.list", { servers: "S4", all: 4 }),
+      t("drawing.voters.enough", { have: 4, all: 4, server: "S3" }),
+    ],
   ]);
   expect(await countsAt("stuck-leader", "stuck")).toEqual([]);
 });
 
 test("each group has its own count", async () => {
-  const halved = ["East: 0 of 3", "West: 3 of 3"];
+  const group = (name: string, have: number, all: number): string =>
+    t("drawing.group.count", { name, have, all });
+  const halved = [group("East", 0, 3), group("West", 3, 3)];
   for (const mark of ["failed", "no-quorum"]) {
     expect(await countsAt("two-sites", mark)).toEqual([
-      ["The zoo.cfg of S4–S6 lists 2 groups", ...halved, "1 of 2 groups: 2 are needed"],
+      [
+        t("drawing.list.groups", { servers: "S4–S6", all: 2 }),
+        ...halved,
+        t("drawing.groups.needs", { have: 1, all: 2, need: 2 }),
+      ],
     ]);
   }
   expect(await countsAt("two-sites-fixed", "point")).toEqual([
-    ["The zoo.cfg of S4–S7 lists 3 groups", ...halved, "North: 1 of 1", "2 of 3 groups: a quorum"],
+    [
+      t("drawing.list.groups", { servers: "S4–S7", all: 3 }),
+      ...halved,
+      group("North", 1, 1),
+      t("drawing.groups.enough", { have: 2, all: 3 }),
+    ],
   ]);
 });
 
@@ -102,9 +120,9 @@ test("a client of either ensemble has its ephemeral znode and its session's dead
 
 test("each heartbeat of a stuck leader restarts the follower's timeout", async () => {
   const [faults, heartbeats, timer, writes] = await lanesAt("stuck-leader", "failed");
-  expect(faults?.bands?.map(({ text }) => text)).toEqual(["requests stalled"]);
+  expect(faults?.bands?.map(({ text }) => text)).toEqual([t("stage.flag.stuck")]);
   expect(heartbeats?.dots?.length).toBeGreaterThanOrEqual(30);
-  expect(timer).toMatchObject({ note: "10 s from a heartbeat", results: [] });
+  expect(timer).toMatchObject({ note: t("drawing.span.leader", { time: "10 s" }), results: [] });
   const levels = defined(timer?.curves).flat();
   expect(Math.min(...levels.map(({ share }) => share))).toBeCloseTo(0.9, 1);
   expect(resultsOf(writes)).toEqual(["CONNECTIONLOSS"]);
@@ -120,7 +138,7 @@ test("the leader's session timers run out while a client's heartbeats continue",
   expect(during).toHaveLength(5);
   expect(defined(during[0]) - pause.from_us).toBeLessThan(100_000);
   expect(timers.map(({ results }) => results)).toMatchObject(
-    Array(2).fill([{ text: "expired", at_us: pause.to_us }]),
+    Array(2).fill([{ text: t("drawing.fired.session"), at_us: pause.to_us }]),
   );
 
   const { text, screen, picture } = await openScreen("pause-expires-sessions", "paused");
@@ -130,8 +148,11 @@ test("the leader's session timers run out while a client's heartbeats continue",
 
 test("each transfer of the snapshot ends with initLimit", async () => {
   const [snapshot, timer] = await lanesAt("sync-never-finishes", "still");
-  expect([snapshot?.note, timer?.note]).toEqual(["400 MB needs 32 s", "initLimit allows 20 s"]);
-  expect(resultsOf(timer)).toEqual(Array(3).fill("gives up"));
+  expect([snapshot?.note, timer?.note]).toEqual([
+    t("drawing.snapshot.size", { size: "400 MB", time: "32 s" }),
+    t("drawing.span.establish", { time: "20 s" }),
+  ]);
+  expect(resultsOf(timer)).toEqual(Array(3).fill(t("drawing.fired.establish")));
   expect(resultsOf(snapshot)).toEqual(Array(3).fill(expect.stringMatching(/^[56]\d%$/)));
 });
 

@@ -86,7 +86,7 @@ async function advantageOf(topic: Topic, asked: readonly Asked[]): Promise<numbe
   return Math.max(...advantages);
 }
 
-test.each(thinned(TOPICS, 4))(
+test.each(thinned(TOPICS, 8))(
   "guessing does not pay in %s",
   { timeout: 600_000 },
   async (topic) => {

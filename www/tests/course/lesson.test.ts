@@ -1,7 +1,7 @@
 // The lesson files and the lesson player, against the real simulator.
 import { beforeEach, describe, expect, test } from "vitest";
 
-import { setLanguage } from "../../src/i18n/t.svelte";
+import { setLanguage, t } from "../../src/i18n/t.svelte";
 import { openLesson } from "../../src/course/lesson/open-lesson";
 import { LESSONS, loadLesson } from "../../src/course/lesson/catalogue";
 import { columnsOf } from "../../src/course/lesson/column-width";
@@ -21,6 +21,7 @@ import { textOf } from "../../src/i18n/parts";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { shownComparison, shownCounts } from "../../src/stage/ensemble/evidence";
 import { NO_SUBJECT } from "../../src/stage/subject";
+import { capitalize } from "../../src/lab/timeline/action-label";
 import { checkAttempts } from "../../tools/check-attempts";
 import { missingFeedback, variantDefects } from "../../tools/check-feedback";
 import { uncaptioned, undrawn } from "../../tools/check-playback";
@@ -29,6 +30,7 @@ import { readLessonFiles } from "../../tools/lesson-files";
 import { drawFrames, stubFrames } from "../support/animation-frames";
 import { defined } from "../support/defined";
 import { realPort } from "../support/real";
+import { said, saying } from "../support/wording";
 
 test("every directory with a lesson text is in the course", () => {
   const folders = Object.keys(import.meta.glob("../../../lessons/course/*/en.md")).map((path) =>
@@ -245,10 +247,12 @@ describe("the player", () => {
     return notices;
   }
 
+  const CRASH = capitalize(t("timeline.action.crash", { target: "C1" }));
+
   test("shows an announced crash, and then fast-forwards visibly", async () => {
     const { lab, lesson } = await openAt("why-zookeeper/standby");
     const notices = await watch(lesson, lesson.next());
-    expect(notices.slice(0, 2)).toEqual(["Crash C1", "fast-forward"]);
+    expect(notices.slice(0, 2)).toEqual([CRASH, "fast-forward"]);
     expect([lesson.step.name, lab.cursor.position]).toEqual(["failover", lesson.step.position]);
   });
 
@@ -263,10 +267,10 @@ describe("the player", () => {
     await watch(lesson, lesson.attempt?.sync());
     expect(captions(lesson)).toEqual(
       expect.arrayContaining([
-        "S2, the leader, crashes.",
-        expect.stringMatching(/^S1 and S3 lose their connections to S2/),
-        expect.stringMatching(/^S1 switches its vote to S3/),
-        expect.stringMatching(/^S3 is elected leader/),
+        t("step.phase.crash.leader", { host: "S2" }),
+        said("plural.phase.election.closed", { host: "S1 and S3", leader: "S2" }),
+        said(/^step\.vote\.(adopted|reordered)/, { host: "S1", leader: "S3" }),
+        said(/^step\.elected\.self|^lesson\.plain\.win/, { host: "S3" }),
       ]),
     );
   });
@@ -301,7 +305,7 @@ describe("the player", () => {
   test("replays and scrubs a step without leaving it, however it was reached", async () => {
     const { lab, lesson } = await openAt("why-zookeeper/failover");
     const { player, step } = lesson;
-    expect(captions(lesson)[0]).toBe("Crash C1");
+    expect(captions(lesson)[0]).toBe(CRASH);
     player.seek(player.captions[1]?.position ?? 0);
     lesson.sync();
     expect([textOf(player.caption?.parts() ?? []), lab.playing]).toEqual([
@@ -493,6 +497,8 @@ describe("the player", () => {
     const heir = texts.en.sections.find(({ formerNames }) => formerNames.includes("q2"));
     expect((await openAt("el-1/q2")).lesson.step.name).toBe(heir?.name);
     expect((await openAt("el-1/elected")).lab.problem).toBeNull();
-    expect((await openAt("el-1/q9")).lab.problem?.message).toContain("no step “q9”");
+    expect((await openAt("el-1/q9")).lab.problem?.message).toMatch(
+      saying("lesson.unknownPart", { name: "q9" }),
+    );
   });
 });

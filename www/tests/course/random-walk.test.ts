@@ -14,6 +14,7 @@ import { Lab } from "../../src/engine/model/lab.svelte";
 import { withoutPlayback } from "../../tools/check-attempts";
 import { stubFrames } from "../support/animation-frames";
 import { defined } from "../support/defined";
+import { thinned } from "../support/part";
 import { realPort } from "../support/real";
 import { openTab } from "../support/tabs";
 
@@ -24,7 +25,7 @@ vi.hoisted(() => vi.resetModules());
 const STOPS = HOUR_LESSONS.slice(0, 5);
 const MOVES = ["press", "press", "press", "press", "back", "reload", "newTab", "hit"] as const;
 
-test.for([1, 2, 3])(
+test.for(thinned([1, 2, 3], 3))(
   "walk %i: progress is what was answered",
   { timeout: 120_000 },
   async (seed) => {

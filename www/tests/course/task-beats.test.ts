@@ -9,6 +9,7 @@ import { textOf } from "../../src/i18n/parts";
 import { drawFrames, stubFrames } from "../support/animation-frames";
 import { defined } from "../support/defined";
 import { realPort } from "../support/real";
+import { saying } from "../support/wording";
 
 const FRAME_MS = 50;
 
@@ -51,7 +52,9 @@ const textsOf = (shots: readonly Shot[]): string[] => [
 test("a cause travels as a token before the caption states its decision", async () => {
   const { act } = await openTask("leader-election/elect-s3");
   const shots = await act("crash 2");
-  const decided = shots.findIndex(({ text }) => text.includes("S1 switches its vote"));
+  const switches = saying(/^step\.vote\.(adopted|reordered)/, { host: "S1" });
+  const decided = shots.findIndex(({ text }) => switches.test(text));
+  expect(decided).toBeGreaterThan(0);
   const places = shots
     .slice(0, decided)
     .flatMap(({ flights }) => flights)
@@ -72,7 +75,9 @@ test("what the lesson has not introduced passes without a caption, and quickly",
 test("a turn that leaves a quorum unfinished ends with its count", async () => {
   const { attempt, player, watch } = await openTask("write-path/two-deliveries");
   await watch(attempt.offer("to-s2"));
-  expect(textOf(player.caption?.parts() ?? [])).toMatch(/2 so far, 3 needed/);
+  expect(textOf(player.caption?.parts() ?? [])).toMatch(
+    saying(/^step\.acked(\.self)?$/, { have: 2, need: 3 }),
+  );
 });
 
 test("a turn ends at the same instant whether it is watched or skipped", async () => {

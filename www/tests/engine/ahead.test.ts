@@ -7,16 +7,16 @@ import door from "virtual:front-door";
 import known from "virtual:first-run";
 import { ahead } from "../../src/engine/prerecorded-responses";
 import type { FromWorker, Port, ToWorker } from "../../src/engine/worker-client";
-import { Core } from "../../src/engine/wasm/zablab_wasm.js";
 import { FREE_PLAY, freePlayScript } from "../../src/engine/model/setups/free-play";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { FIRST_TAPS, linesOf, seekTapTime } from "../../src/lab/toy/first-taps";
 import { DOOR_SCRIPT } from "../../src/lab/toy/run";
 import { actionsOf, DEFAULT, scriptOf } from "../../src/engine/model/setups/presets";
+import { launch } from "../support/real";
 
 /** Imitates worker.ts with a simulator that loads when `come` is called. */
 function lateCore(): { port: Port; come: () => void; answered: number[] } {
-  const core = Core.forPage();
+  const { core } = launch();
   const answered: number[] = [];
   let come = (): void => undefined;
   let last = new Promise<void>((resolve) => {
@@ -56,7 +56,7 @@ const state = (lab: Lab): string =>
   ]);
 
 test("the recorded responses match the simulator's", () => {
-  const core = Core.forPage();
+  const { core } = launch();
   expect(known.length).toBeGreaterThan(2);
   for (const { request, answer } of known) {
     const now = core.handle({ v: 1, id: answer.id, ...request });

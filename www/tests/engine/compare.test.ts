@@ -12,6 +12,7 @@ import { actionsOf, DEFAULT, scriptOf } from "../../src/engine/model/setups/pres
 import type { BranchRecord } from "../../src/engine/model/record/branch-record";
 import { nearestSending } from "../../src/engine/model/diagram/diagram-span";
 import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
+import { t } from "../../src/i18n/t.svelte";
 import { defined } from "../support/defined";
 import { realPort } from "../support/real";
 
@@ -106,15 +107,31 @@ test("the outcomes name the leader, the surviving writes and the outage", async 
   );
   const znodes = pairZnodes(defined(outcomes[0]).tree, defined(outcomes[1]).tree);
   expect(outcomeRows(outcomes, znodes, { isPaxos: false, hasBug: false })).toMatchObject([
-    { name: "Leader", differs: true, cells: [{ text: "S2, epoch 2" }, { text: "S3, epoch 1" }] },
     {
-      name: "Surviving writes",
+      name: t("diagram.outcome.leader"),
+      differs: true,
       cells: [
-        { text: "no /a", note: "0 of 1 write acknowledged" },
-        { text: '/a = "x"', note: "1 of 1 write acknowledged" },
+        { text: t("diagram.outcome.inEpoch", { server: "S2", epoch: 2 }) },
+        { text: t("diagram.outcome.inEpoch", { server: "S3", epoch: 1 }) },
       ],
     },
-    { name: "Outage", cells: [{ text: expect.stringMatching(/^0\.\d\d s$/) }, { text: "None" }] },
+    {
+      name: t("diagram.outcome.writes"),
+      cells: [
+        {
+          text: t("diagram.outcome.missing", { path: "/a" }),
+          note: t("diagram.outcome.acknowledged", { acknowledged: 0, count: 1 }),
+        },
+        {
+          text: t("diagram.outcome.value", { path: "/a", data: "x" }),
+          note: t("diagram.outcome.acknowledged", { acknowledged: 1, count: 1 }),
+        },
+      ],
+    },
+    {
+      name: t("diagram.outcome.outage"),
+      cells: [{ text: expect.stringMatching(/^0\.\d\d s$/) }, { text: t("diagram.outcome.none") }],
+    },
   ]);
   const [outage] = lab.outages;
   expect(outcomes[0]?.outage.total_us).toBe(defined(outage).to.at_us - defined(outage).from.at_us);

@@ -12,6 +12,7 @@ import { transcriptText } from "../../src/lab/export/transcript";
 import { stubFrames } from "../support/animation-frames";
 import { defined } from "../support/defined";
 import { LabTab } from "../support/lab-tab";
+import { thinned } from "../support/part";
 import { switchTo } from "../support/tabs";
 
 /** Each action creates a znode with a name of its own. `leftBranch` is set if it began a branch. */
@@ -186,7 +187,7 @@ const MOVES = (Object.keys(WEIGHTS) as (keyof typeof WEIGHTS)[]).flatMap((name) 
 
 beforeEach(stubFrames);
 
-test.for([1, 2, 3])("seed %i: every tab shows what its user expects", async (seed) => {
+test.for(thinned([1, 2, 3], 3))("seed %i: every tab shows what its user expects", async (seed) => {
   const user = new User();
   user.tabs.push({ page: await LabTab.open(), run: newRun() });
 

@@ -14,6 +14,7 @@ import { defined } from "../support/defined";
 import { LabTab } from "../support/lab-tab";
 import { realPort } from "../support/real";
 import { openTab } from "../support/tabs";
+import { said } from "../support/wording";
 
 const PINK = 'c1: set /color "pink"';
 const LIME = 'c1: set /color "lime"';
@@ -109,7 +110,7 @@ describe("a dropped stop", () => {
     await tab.act("pause 3");
     expect(droppedTitles(tab)).toEqual([]);
     await tab.lab.edits.switchBranch(0);
-    expect(droppedTitles(tab)).toEqual([expect.stringMatching(/^S3, the leader, crashes/)]);
+    expect(droppedTitles(tab)).toEqual([said("step.phase.crash.leader", { host: "S3" })]);
   });
 
   test("survives a reload, with the steps that were seen after the cursor", async () => {

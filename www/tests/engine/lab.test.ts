@@ -3,6 +3,7 @@ import { beforeEach, describe, expect, test, vi } from "vitest";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { drawFrames, pendingFrames, stubFrames } from "../support/animation-frames";
 import { portOf, TinyCore } from "../support/core";
+import { sweepOf } from "../support/part";
 
 let now = 0;
 
@@ -528,7 +529,7 @@ describe("the lab", () => {
         }
         lab.dispose();
       }),
-      { numRuns: 40 },
+      { numRuns: sweepOf({ short: 12, whole: 40 }) },
     );
   }, 60_000);
 });

@@ -7,16 +7,15 @@ import { Lab } from "../../src/engine/model/lab.svelte";
 import { type Drawn, pictureAt } from "../../src/engine/model/picture/picture";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import { BranchRecord } from "../../src/engine/model/record/branch-record";
-import type { Done, Request } from "../../src/engine/types";
-import { Core } from "../../src/engine/wasm/zablab_wasm.js";
 import type { Port } from "../../src/engine/worker-client";
 import { captionOf, readingTime } from "../../src/i18n/caption";
 import { MessageSelection } from "../../src/stage/diagram/message-selection.svelte";
 import { drawFrames, stubFrames } from "../support/animation-frames";
 import { defined } from "../support/defined";
 import { sweepOf } from "../support/part";
-import { realPort } from "../support/real";
+import { launch, realPort } from "../support/real";
 import { Dice, randomAction } from "../support/wander";
+import { saying } from "../support/wording";
 
 const RANDOM_RUNS = Number(process.env["LONG_RUNS"] ?? sweepOf({ short: 1, whole: 3 }));
 
@@ -50,8 +49,7 @@ function virtualClock(): (lab: Lab, ms: number) => Promise<void> {
 
 /** Opens a link in a simulator of its own, and returns every frame of its current branch. */
 function unabridged(link: string): { record: BranchRecord; isSameTrace: boolean } {
-  const core = Core.forPage();
-  const ask = (request: Request): Done => core.handle({ v: 1, id: 1, ...request }) as Done;
+  const { core, ask } = launch();
   const { view, frames, value } = ask({ do: "open", link });
   const record = new BranchRecord();
   record.append(frames.slice(0, 1));
@@ -172,15 +170,18 @@ test("on request, a calm lab plays an idle hour in real time, and keeps few fram
   const { frameCount } = recordOf(lab);
   const { duration } = lab;
 
-  await play(lab, 900_000);
+  const minutes = sweepOf({ short: 12, whole: 60 });
+  await play(lab, minutes * 15_000);
   expect([lab.playing, lab.idle]).toEqual([true, true]);
-  expect((defined(lab.picture).at_us - at_us) / 3_600e6).toBeCloseTo(1, 1);
-  expect(recordOf(lab).frameCount - frameCount).toBeLessThan(500);
+  expect((defined(lab.picture).at_us - at_us) / (minutes * 60e6)).toBeCloseTo(1, 1);
+  expect(recordOf(lab).frameCount - frameCount).toBeLessThan((500 * minutes) / 60);
   expect(lab.duration - duration).toBeLessThan(5_000);
 
   await lab.edits.act("crash 3");
   expect([lab.playing, lab.idle]).toEqual([true, false]);
-  expect(captionOf(defined(lab.picture)).text).toMatch(/S3.* crash/);
+  expect(captionOf(defined(lab.picture)).text).toMatch(
+    saying(/^step\.(phase\.)?crash/, { host: "S3", servers: "S3" }),
+  );
 });
 
 test("a step that is not loaded shows no timer as running out", async () => {
@@ -217,8 +218,7 @@ test("messages are not called concurrent if unloaded heartbeats lie between them
 describe("the cost of opening a link", () => {
   /** Returns the bytes of JSON and the frames that the page receives, per abridged step. */
   async function costOf(rounds: string[]): Promise<{ bytes: number; frames: number }> {
-    const core = Core.forPage();
-    const ask = (request: Request): Done => core.handle({ v: 1, id: 1, ...request }) as Done;
+    const { core, ask } = launch();
     const start = `${SCRIPT_HEADER}\ngiven servers 5\ngiven established\nc1: connect 1\nadvance 200s`;
     const { length } = ask({ do: "open", played: [start, ...rounds].join("\n") }).view;
     ask({ do: "seek", branch: 0, position: length });
@@ -261,8 +261,7 @@ describe("the cost of opening a link", () => {
 });
 
 test("the beats of a burst of writes do not repeat all its messages at each step", () => {
-  const core = Core.forPage();
-  const ask = (request: Request): Done => core.handle({ v: 1, id: 1, ...request }) as Done;
+  const { ask } = launch();
   const start = `${SCRIPT_HEADER}\ngiven established\nc1: connect 1\nadvance 1s`;
   const writes = Array.from({ length: 100 }, (_, index) => `c1: create /n${index}`);
   const { length } = ask({ do: "open", played: [start, ...writes, "advance 1s"].join("\n") }).view;

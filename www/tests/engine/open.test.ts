@@ -9,9 +9,11 @@ import { Lab } from "../../src/engine/model/lab.svelte";
 import { ensembleSetup } from "../../src/engine/model/setups/presets";
 import { openOwnStory } from "../../src/course/story-player/own-story";
 import { linkToFile } from "../../src/engine/model/storage/run-file";
+import { type Key, t } from "../../src/i18n/t.svelte";
 import { defined } from "../support/defined";
 import { chooseEncodings } from "../support/encodings";
 import { realPort } from "../support/real";
+import { saying } from "../support/wording";
 
 let lab: Lab;
 beforeEach(() => {
@@ -40,7 +42,7 @@ test("a story opens at its first screen, and its link keeps the later steps", as
   expect(await open(file(`\ufeff${STORY.replaceAll("\n", "\r\n")}`))).toBe(true);
   expect(await open((await lab.queries.exportAs("zlab"))?.text ?? "")).toBe(true);
   const { player, text } = defined(await openOwnStory(lab));
-  expect(text.screens.map(({ en }) => en.title)).toEqual(["Elected", "The end of the run"]);
+  expect(text.screens.map(({ en }) => en.title)).toEqual(["Elected", t("story.own.end")]);
   expect(player.shown).toBe(player.screens[0]);
 
   await lab.edits.act("crash 1");
@@ -147,7 +149,7 @@ test.each([
   expect(await traceOf(saved)).toBe(expected);
 
   expect(await open(file(saved))).toBe(false);
-  expect(lab.problem?.message).toContain("no encoding was chosen");
+  expect(lab.problem?.message).toContain(t("input.no-encoding"));
   expect(asked).toEqual(["run", "run"]);
 });
 
@@ -176,15 +178,15 @@ test("the comments of a script survive an action, a reload and another run", asy
   expect(await runScript(lab, false)).toMatchObject({ script: `${script}start 3\n`, exact: true });
 });
 
-test.each([
-  ["is empty", () => file(" \n")],
-  ["larger than 2 MiB", () => file(new Uint8Array(2 ** 21 + 1).fill(65))],
-  ["The limit is 10000", () => file("heal\n".repeat(10_001))],
-  ["or a text file", () => file(new Uint8Array([0x89, 0x50, 0, 1]))],
-  ["not a script, a zoo.cfg", () => file("Buy milk.")],
-  ["incomplete or corrupted", () => file("ZLAB\x01")],
-  ["not a link to a run", () => "nothing"],
-])("a failure names its cause: %s", async (message, source) => {
+test.each<[Key, Record<string, number>, () => File | string]>([
+  ["input.empty", {}, () => file(" \n")],
+  ["input.too-large", { max: 2 }, () => file(new Uint8Array(2 ** 21 + 1).fill(65))],
+  ["issue.too-many-lines", { max: 10_000 }, () => file("heal\n".repeat(10_001))],
+  ["input.binary", {}, () => file(new Uint8Array([0x89, 0x50, 0, 1]))],
+  ["input.unknown", {}, () => file("Buy milk.")],
+  ["input.damaged", {}, () => file("ZLAB\x01")],
+  ["input.no-link", {}, () => "nothing"],
+])("a failure names its cause: %s", async (key, known, source) => {
   expect(await open(source())).toBe(false);
-  expect(lab.problem?.message).toContain(message);
+  expect(lab.problem?.message).toMatch(saying(key, known));
 });

@@ -4,7 +4,8 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 
 import type { Answer, Done } from "../../src/engine/types";
-import { Core } from "../../src/engine/wasm/zablab_wasm.js";
+import { thinned } from "../support/part";
+import { launch } from "../support/real";
 
 const read = (name: string): Buffer =>
   readFileSync(new URL(`../../../sim/tests/recordings/${name}`, import.meta.url));
@@ -16,7 +17,7 @@ const expected = read("hashes.txt")
 
 /** Feeds a file in chunks, and returns the number of frames and the last response. */
 function replay(file: Buffer): { frames: number; last: Done } {
-  const core = Core.forPage();
+  const { core } = launch();
   let frames = 0;
   const ask = (request: object): Done => {
     const answer = JSON.parse(core.answer({ v: 1, id: 1, ...request })) as Answer;
@@ -32,7 +33,7 @@ function replay(file: Buffer): { frames: number; last: Done } {
   return { frames, last };
 }
 
-test.each(expected)("%s has the native trace hash", (name, steps, hash) => {
+test.each(thinned(expected, 3))("%s has the native trace hash", (name, steps, hash) => {
   const { frames, last } = replay(read(`${name}.zrec`));
   expect(last.view.recording).toMatchObject({ hash, stop: { reason: "end" } });
   expect(frames).toBe(Number(steps) + 1);

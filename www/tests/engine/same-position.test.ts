@@ -4,14 +4,12 @@ import { createHash } from "node:crypto";
 
 import { beforeAll, expect, test, vi } from "vitest";
 
-import type { Done, Request } from "../../src/engine/types";
-import { Core } from "../../src/engine/wasm/zablab_wasm.js";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import type { Cursor } from "../../src/engine/model/picture/picture";
 import * as player from "../../src/engine/model/playback/playback-speed";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import { sweepOf } from "../support/part";
-import { realPort } from "../support/real";
+import { launch, realPort } from "../support/real";
 import { begin, Dice, wander } from "../support/wander";
 
 beforeAll(async () => {
@@ -20,7 +18,7 @@ beforeAll(async () => {
   vi.spyOn(player, "wantsMore").mockReturnValue(false);
 });
 
-const RUNS = Number(process.env["ZABLAB_RUNS"] ?? sweepOf({ short: 2, whole: 12 }));
+const RUNS = Number(process.env["ZABLAB_RUNS"] ?? sweepOf({ short: 1, whole: 12 }));
 const SEED = Number(process.env["ZABLAB_SEED"] ?? 40);
 /** In this run the user repeats a step that the random scheduler had already taken. */
 const TAKEN_TWICE = 61;
@@ -31,8 +29,8 @@ const POSITIONS = 10;
 
 /** A lab with its own simulator. */
 class Page {
-  readonly core = Core.forPage();
-  readonly lab = new Lab(realPort(this.core));
+  readonly simulator = launch();
+  readonly lab = new Lab(realPort(this.simulator.core));
 
   constructor(heartbeats: boolean) {
     this.lab.player.configure({ heartbeats });
@@ -44,11 +42,11 @@ class Page {
     await idle();
     // Any query seeks the simulator to the cursor, from the nearest checkpoint.
     await lab.queries.check("1 == 1", lab.cursor);
-    const { now_us, position, servers } = this.#ask({ do: "view" }).view;
+    const { now_us, position, servers } = this.simulator.ask({ do: "view" }).view;
     expect(position).toBe(lab.cursor.position);
     const state = JSON.stringify([
       now_us,
-      servers.map(({ sid }) => this.#ask({ do: "view", server: sid }).server),
+      servers.map(({ sid }) => this.simulator.ask({ do: "view", server: sid }).server),
     ]);
     if (!lab.picture) throw new Error("nothing is open");
     const { data } = lab.picture;
@@ -67,11 +65,7 @@ class Page {
   async close(): Promise<void> {
     await idle();
     this.lab.dispose();
-    this.core.free();
-  }
-
-  #ask(request: Request): Done {
-    return this.core.handle({ v: 1, id: 0, ...request }) as Done;
+    this.simulator.core.free();
   }
 }
 

@@ -9,6 +9,7 @@ import { unwrapSavedPage, withRoute } from "../../src/engine/model/storage/saved
 import { linkQuery } from "../../src/engine/model/storage/share-link-query";
 import { stubFrames } from "../support/animation-frames";
 import { defined } from "../support/defined";
+import { thinned } from "../support/part";
 import { realPort } from "../support/real";
 
 const PAGE = '<!doctype html><meta name="zablab-route" content=""><title>Zablab</title></html>';
@@ -39,7 +40,7 @@ async function textOf(file: Blob): Promise<string> {
   return "text" in read ? read.text : read.error;
 }
 
-test.for([1, 2, 3, 4, 5])("seed %i: every form has all of the run", async (seed) => {
+test.for(thinned([1, 2, 3, 4, 5], 5))("seed %i: every form has all of the run", async (seed) => {
   const move = fc.tuple(fc.constantFrom(...MOVES), fc.nat(99));
   for (const [name, number] of await fc.sample(fc.noBias(move), { seed, numRuns: 25 })) {
     const lane = defined(lab.lanes[number % lab.lanes.length]);

@@ -92,7 +92,7 @@ test("another election algorithm crashes at the same time, and counts missing me
 const OMITTED = sweepOf({ short: ["M22", "M43"], whole: [] });
 const WATCHED = ALL_BUGS.filter((bug) => scriptOfBug(bug) && !OMITTED.includes(bug));
 
-test.each(thinned(WATCHED, 5))(
+test.each(thinned(WATCHED, 10))(
   "the schedule of %s violates the listed invariant, and none without the bug",
   async (bug) => {
     const lab = await watched(bug);

@@ -3,12 +3,14 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
 import { captionFor, captionOf, readingTime } from "../../src/i18n/caption";
 import { LANGUAGES } from "../../src/i18n/language";
-import { setLanguage } from "../../src/i18n/t.svelte";
+import { setLanguage, t } from "../../src/i18n/t.svelte";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
+import type { SentenceKey } from "../../src/engine/types";
 import { drawFrames, stubFrames } from "../support/animation-frames";
 import { defined } from "../support/defined";
 import { realPort } from "../support/real";
+import { inOrder, saying } from "../support/wording";
 
 const FRAME_MS = 1000 / 30;
 
@@ -74,7 +76,10 @@ test("after a partition, playback rests at the situation", async () => {
   const captions = await play(await prepare(5, ["partition 1,2,3 from 4,5"]));
   expect(captions.map(({ text }) => text)).toMatchSnapshot();
   expect(captions.at(-1)?.text).toMatch(
-    /S3 serve writes. S4 and S5 have 2 of the 3 votes they need.$/,
+    inOrder(
+      saying("step.state.some", { host: "S3" }),
+      saying("step.wait.votes.missing", { servers: "S4 and S5", count: 2, need: 3 }),
+    ),
   );
 });
 
@@ -94,23 +99,22 @@ test.each([
 });
 
 test.each([
-  [3, "S2 sends its vote. S1 switches its vote to S2: equal epoch and zxid, higher id."],
-  [
-    5,
-    "S4 sends its vote. S1, S2, and S3 switch their votes to S4: equal epoch and zxid, higher id.",
-  ],
-])("with %i servers, one caption names the deciding votes", async (servers, expected) => {
+  [3, t("step.vote.adopted.Sid", { host: "S1", leader: "S2" })],
+  [5, t("plural.vote.adopted.Sid", { host: "S1, S2, and S3", leader: "S4" })],
+])("with %i servers, one caption names the deciding votes", async (servers, decision) => {
+  const expected = `${t("travel.vote", { from: `S${servers - 1}`, count: 1 })} ${decision}`;
+  const switches = saying(/^(step|plural)\.vote\.(adopted|reordered|changed)/);
   const captions = await play(await prepare(servers, [`crash ${servers}`]));
   const texts = captions.map(({ text }) => text);
-  expect(texts.filter((text) => text.includes("switch"))).toEqual([expected]);
-  expect(texts[texts.indexOf(expected) + 2]).toContain("wins the election");
+  expect(texts.filter((text) => switches.test(text))).toEqual([expected]);
+  expect(texts[texts.indexOf(expected) + 2]).toMatch(saying("step.phase.win"));
 });
 
 test("a long step goes by beats, and Step and the setting give every message", async () => {
   const lab = await prepare(3, ["crash 3"]);
   const { position } = lab;
   for (let count = 0; count < 5; count += 1) await lab.player.stepForward({ chapter: true });
-  expect(caption(lab)).toMatch(/^S2 wins the election/);
+  expect(caption(lab)).toMatch(saying("step.phase.win", { host: "S2" }));
   lab.player.stepBack();
   expect(lab.picture?.summary).toBeUndefined();
   lab.player.seekPosition(position);
@@ -118,32 +122,22 @@ test("a long step goes by beats, and Step and the setting give every message", a
   expect((await play(lab)).length).toBeGreaterThan(15);
 });
 
-test.each<[string, string, (string | number)[], string]>([
-  ["s1", "crash 3", ["crash 2,3", 5_000], "S2 and S3 are down."],
-  ["c1", "crash 3", ["crash 2,3", 5_000], "S2 and S3 are down."],
-  ["s1", "partition", ["isolate 1", 15_000], "S1 is cut off from S2 and S3."],
-  ["s1", "partition 3->1", ["partition 3->1", 15_000], "S3's messages to S1 are blocked."],
-  ["s3", "block-port", ["block-port 3 quorum", 5_000], "S3's quorum port is blocked."],
-  ["s2", "block-port", ["block-port 2 quorum", "crash 3", 5_000], "S2's quorum port is blocked."],
-  [
-    "s2",
-    "block-port",
-    ["block-port 1 election", "crash 3", 5_000],
-    "S1's election port is blocked.",
-  ],
-  ["s1", "pause 3", ["pause 3", 3_000], "S3 is paused."],
-  ["c1", "pause 3", ["pause 3", WRITE, 3_000], "S3 is paused."],
-  ["c1", "slow-disk 2", ["slow-disk 2,3 600s", WRITE, 3_000], "S2's disk takes 600 s per fsync."],
-  ["s1", "slow-disk 1", ["slow-disk 1 600s", WRITE, 15_000], "S1's disk takes 600 s per fsync."],
-  ["c1", "hold", ["crash 2", "hold 1->3 ACK", WRITE, 3_000], "S1's message to S3 is held."],
-  ["c1", "delay", ["delay 3->1 5s", WRITE, 3_000], "S3's messages to S1 take up to 5 s."],
-  ["c1", "partition", ["partition c1 from 1", 30_000], "C1 is cut off from S1."],
-  [
-    "s1",
-    "myid",
-    ["crash 1,3", "myid 1 is 2", "start 1", 5_000],
-    "S1's myid file identifies it as S2.",
-  ],
+test.each<[string, string, (string | number)[], SentenceKey]>([
+  ["s1", "crash 3", ["crash 2,3", 5_000], "cause.down"],
+  ["c1", "crash 3", ["crash 2,3", 5_000], "cause.down"],
+  ["s1", "partition", ["isolate 1", 15_000], "cause.partition"],
+  ["s1", "partition 3->1", ["partition 3->1", 15_000], "cause.oneWay"],
+  ["s3", "block-port", ["block-port 3 quorum", 5_000], "cause.port.quorum"],
+  ["s2", "block-port", ["block-port 2 quorum", "crash 3", 5_000], "cause.port.quorum"],
+  ["s2", "block-port", ["block-port 1 election", "crash 3", 5_000], "cause.port.election"],
+  ["s1", "pause 3", ["pause 3", 3_000], "cause.paused"],
+  ["c1", "pause 3", ["pause 3", WRITE, 3_000], "cause.paused"],
+  ["c1", "slow-disk 2", ["slow-disk 2,3 600s", WRITE, 3_000], "cause.slowDisk"],
+  ["s1", "slow-disk 1", ["slow-disk 1 600s", WRITE, 15_000], "cause.slowDisk"],
+  ["c1", "hold", ["crash 2", "hold 1->3 ACK", WRITE, 3_000], "cause.held"],
+  ["c1", "delay", ["delay 3->1 5s", WRITE, 3_000], "cause.slowLink"],
+  ["c1", "partition", ["partition c1 from 1", 30_000], "cause.partition"],
+  ["s1", "myid", ["crash 1,3", "myid 1 is 2", "start 1", 5_000], "cause.myid"],
 ])("the wait of %s leads back to `%s`", async (host, fault, steps, cause) => {
   const lab = await prepare(3, steps);
   const picture = defined(lab.picture);
@@ -153,7 +147,7 @@ test.each<[string, string, (string | number)[], string]>([
     (at) => captionFor(picture, lab.frameAt(at)?.narration ?? []).text,
   );
   expect.soft({ caption: caption(lab), why: texts, earlier }).toMatchSnapshot();
-  const reason = defined(wait.reasons[texts.indexOf(cause)]);
+  const reason = defined(wait.reasons.find(({ item }) => item.key === cause));
   expect(lab.frameAt(defined(reason.since))?.step).toContain(fault);
 });
 

@@ -14,14 +14,14 @@ import { captionFor, foldedSentences, type Scene, sentencesFor } from "../../src
 import { captionItem } from "../../src/i18n/caption-priority";
 import { LANGUAGES } from "../../src/i18n/language";
 import messages from "../../../messages/en/narration.json";
-import { setLanguage } from "../../src/i18n/t.svelte";
+import { setLanguage, t } from "../../src/i18n/t.svelte";
 import { styleDefects } from "../support/captions";
 import { item } from "../support/frames";
 import { playedFrames } from "../support/real";
+import { argumentReader, saying } from "../support/wording";
 
 const client = { host: "c1", name: "alice", session: "0x1f" } as ClientFrame;
 const EMPTY: Scene = { servers: [], clients: [], flights: [] };
-const HOSTS = ["S", "C"];
 
 /** An argument of each kind. */
 const EXAMPLES = {
@@ -43,25 +43,25 @@ test("every message of the narration belongs to a sentence", () => {
   expect(keys.filter((key) => !(key in SENTENCES))).toEqual([]);
 });
 
-/** These sentences state a harm, a rule, a limit, an obstacle or a count, and so need no actor. */
-const STATES_A_RULE =
-  /^(ending|quorum|phase\.zxid)\.|^history\.noCopy$|^phase\.(chosen|blocked|held|repeated.*|retry\.ignored)$|^cause\.(init|sync)Limit$/;
-
 describe.each(LANGUAGES)("in %s", (language) => {
-  test("every sentence is short, begins with the actor, and uses only its arguments", async () => {
+  test("every sentence is short, begins with a host unless recorded, and uses only its arguments", async () => {
     await setLanguage(language);
-    const defects = Object.entries(SENTENCES).flatMap(([key, [, kinds]]) => {
+    const sentences = Object.entries(SENTENCES).flatMap(([key, [, kinds]]) => {
       const entries = Object.entries<keyof typeof EXAMPLES | "number">(kinds);
       // The numbers select each plural form.
       return [0, 1, 2].flatMap((number) => {
         const examples = { ...EXAMPLES, number: { number } };
         const args = Object.fromEntries(entries.map(([name, kind]) => [name, examples[kind]]));
         const { text } = captionFor(EMPTY, [item(key as SentenceKey, "s1", { args })]);
-        const found = styleDefects(text, language, HOSTS);
-        return STATES_A_RULE.test(key) ? found.filter((it) => !it.startsWith("no actor")) : found;
+        return { key, text };
       });
     });
+    const defects = sentences.flatMap(({ text }) => styleDefects(text, language));
     expect([...new Set(defects)].join("\n")).toBe("");
+
+    // These have another actor, such as the network, or state a harm, a rule, a limit or a count.
+    const others = sentences.filter(({ text }) => !/^[SC]\d/.test(text));
+    expect([...new Set(others.map(({ key }) => key))]).toMatchSnapshot();
   });
 
   test("every form for a group has its arguments, and names the group once", async () => {
@@ -116,13 +116,13 @@ describe("a step", () => {
   test("has the marked item as the caption, and lists each sentence once", async () => {
     await setLanguage("en");
     expect(captionFor(EMPTY, [switched, quorum])).toMatchObject({
-      text: "S1 switches its vote to S2: equal epoch and zxid, higher id.",
+      text: t("step.vote.adopted.Sid", { host: "S1", leader: "S2" }),
       hosts: ["s1", "s2"],
       message: null,
     });
     expect(sentencesFor(EMPTY, [switched, quorum, quorum]).map(({ text }) => text)).toEqual([
-      "S1 switches its vote to S2: equal epoch and zxid, higher id.",
-      "S1 sees a quorum for S2 (2 of 3 votes).",
+      t("step.vote.adopted.Sid", { host: "S1", leader: "S2" }),
+      t("step.votes.quorum", { host: "S1", candidate: "S2", have: 2, all: 3 }),
     ]);
     expect(captionFor(EMPTY, []).text).toBe("");
   });
@@ -140,7 +140,7 @@ describe("a step", () => {
     expect(
       captionFor(scene, [item("message.held", "s3", { args: { message: EXAMPLES.message } })]),
     ).toMatchObject({
-      text: "The network holds PROPOSAL 1:2 S3→S1 until it is released.",
+      text: t("step.message.held", { message: "PROPOSAL 1:2 S3→S1" }),
       hosts: ["s3", "s1"],
       message: "12a.7",
     });
@@ -150,17 +150,16 @@ describe("a step", () => {
     await setLanguage("en");
     const op = { op: { code: 2, path: "/line/_c_0000000100000001-lock-0000000000" } };
     expect(captionFor(EMPTY, [item("client.asks", "c1", { args: { op } })]).text).toBe(
-      "C1 calls delete /line/…lock-0000000000.",
+      t("step.client.asks", { host: "C1", op: `${t("op.2")} /line/…lock-0000000000` }),
     );
   });
 
   test("names a session by its client", async () => {
     await setLanguage("en");
     const expired = [item("expiry.started", "s4", { args: { client: EXAMPLES.session } })];
-    expect(captionFor({ ...EMPTY, clients: [client] }, expired).text).toMatch(
-      /^S4 starts closing ALICE's session/,
-    );
-    expect(captionFor(EMPTY, expired).text).toMatch(/^S4 starts closing a client's session/);
+    const closing = (client: string): string => t("step.expiry.started", { host: "S4", client });
+    expect(captionFor({ ...EMPTY, clients: [client] }, expired).text).toBe(closing("ALICE"));
+    expect(captionFor(EMPTY, expired).text).toBe(closing(t("word.someClient")));
   });
 });
 
@@ -170,10 +169,15 @@ test("a power failure is captioned as one, and a candidate counts the votes for 
     "zablab script 2\nstart all\nrun for 1s\npower-off 1\nlose-sectors 2 1",
   );
   for (const { narration } of frames.slice(-2))
-    expect(captionFor(EMPTY, narration).text).toMatch(/^S[12] loses power/);
+    expect(captionFor(EMPTY, narration).text).toMatch(
+      saying(/^step\.power\.lost/, { server: /S[12]/ }),
+    );
   const texts = frames
     .flatMap(({ narration }) => sentencesFor(EMPTY, narration))
     .map(({ text }) => text);
-  expect(texts).toContain("S3 sees a quorum for itself (2 of 3 votes).");
-  expect(texts.filter((text) => /^(S\d) sees .*\1/.test(text))).toEqual([]);
+  expect(texts).toContain(
+    t("step.votes.quorum", { host: "S3", candidate: t("word.itself"), have: 2, all: 3 }),
+  );
+  const counts = texts.flatMap(argumentReader("step.votes.quorum"));
+  expect(counts.filter(({ host, candidate }) => host === candidate)).toEqual([]);
 });

@@ -21,13 +21,14 @@ import { differenceOf } from "../../src/i18n/differences";
 import { endingText, fullCaptionOf, statedEnding } from "../../src/i18n/ending";
 import { LANGUAGES } from "../../src/i18n/language";
 import { phraseText } from "../../src/i18n/phrase";
-import { setLanguage } from "../../src/i18n/t.svelte";
+import { setLanguage, t } from "../../src/i18n/t.svelte";
 import { moralOf, TEACHINGS } from "../../src/lab/inspector/causes/moral";
 import { placeTicks } from "../../src/lab/timeline/label-layout";
 import { outcomeOf } from "../../src/lab/without/outcome";
 import { defined } from "../support/defined";
 import { played } from "../support/played";
 import { realPort } from "../support/real";
+import { inOrder, said, saying } from "../support/wording";
 
 const docs = (path: string) => readFile(new URL(`../../../docs/${path}`, import.meta.url), "utf8");
 const LOST_WRITE = await docs("examples/lost-write.txt");
@@ -70,12 +71,6 @@ async function keyCaptions(lines: string) {
   });
 }
 
-test("a run without a wipe still stops the server", async () => {
-  const { search, scene } = await explain(LOST_WRITE);
-  const omitted = search.causes.map(({ omitted }) => omitted && phraseText(scene, omitted));
-  expect(omitted).toEqual(["S2's disk was wiped", undefined, undefined]);
-});
-
 test("in a long run, the search for causes begins only on request", async () => {
   const { search } = await explain(EARLY_ACK);
   const question = defined(search.questionAtCursor());
@@ -88,13 +83,23 @@ test("in a long run, the search for causes begins only on request", async () => 
 test("a lost write is stated with its three causes, and the slow link is none of them", async () => {
   const { search, scene, texts } = await explain(LOST_WRITE);
   expect(fullCaptionOf(scene)).toContain(
-    "C1's create /a is lost, although C1 got OK. S1 and S2 formed a quorum, and neither had that write.",
+    `${t("step.ending.write", { host: "C1", op: `${t("op.1")} /a` })} ${t("step.ending.write.quorum", { servers: "S1 and S2", count: 2 })}`,
   );
-  expect(texts).toEqual(["S2 was stopped and wiped", "S1 crashed", "S3 crashed"]);
+  expect(texts).toEqual([
+    t("why.wipe.stopped", { hosts: "S2", count: 1 }),
+    t("why.crash", { hosts: "S1" }),
+    t("why.crash", { hosts: "S3" }),
+  ]);
+  // A run without the wipe still stops the server.
+  const omitted = search.causes.map(({ omitted }) => omitted && phraseText(scene, omitted));
+  expect(omitted).toEqual([t("why.wipe", { hosts: "S2", count: 1 }), undefined, undefined]);
+
   const state = search.current?.state;
   const explanation = defined(state?.is === "done" ? state.explanation : null);
   const minor = explanation.suspects.filter(({ group }) => group === "minor");
-  expect(minor.map(({ phrase }) => phraseText(scene, phrase)).join()).toContain("from S1 to S3");
+  expect(minor.map(({ phrase }) => phraseText(scene, phrase))).toContainEqual(
+    said("why.delay", { hosts: "S1", others: "S3" }),
+  );
 
   for (const language of LANGUAGES) {
     await setLanguage(language);
@@ -105,14 +110,14 @@ test("a lost write is stated with its three causes, and the slow link is none of
 });
 
 test.each([
-  [LOST_WRITE, "Zab", "lost-disks"],
-  [WIPED_ACCEPTOR, "Paxos", "paxos"],
+  [LOST_WRITE, t("why.assumes.disks"), "lost-disks"],
+  [WIPED_ACCEPTOR, t("why.assumes.disks.paxos"), "paxos"],
 ])(
   "the moral is the broken assumption of the run's protocol (%#)",
-  async (script, name, lesson) => {
+  async (script, assumption, lesson) => {
     const { search, scene } = await explain(script);
     const moral = moralOf(scene, defined(scene.ending), search.causes);
-    expect(moral.text).toContain(name);
+    expect(moral.text).toContain(assumption);
     expect(moral.lesson).toBe(lesson);
   },
 );
@@ -165,11 +170,13 @@ test("the other run first says whether the original harm is gone", async () => {
   expect((await outcomeWithoutFirstCause(LOST_WRITE)).tone).toBe("fine");
   const create = "c1: create /job- sequential";
   const retry = `${SERVING}; ${create}; advance 25ms; reset c1 3; advance 4s; ${create}; advance 1s`;
-  expect((await outcomeWithoutFirstCause(scriptOf(retry))).mechanism).toContain("not a retry");
+  expect((await outcomeWithoutFirstCause(scriptOf(retry))).mechanism).toContain(
+    t("why.prevented.applied-twice.note"),
+  );
   const crashes = `${SERVING}; crash 1; advance 1s; crash 2; advance 1s; crash 3; advance 2s`;
   expect(await outcomeWithoutFirstCause(scriptOf(crashes))).toMatchObject({
     tone: "plain",
-    remark: expect.stringMatching(/^Without it: still not over after/) as string,
+    remark: said("why.compared", { reading: saying("why.reading.notYet") }),
   });
 });
 
@@ -236,7 +243,7 @@ test("a past harm stays the ending, but does not return to the caption after an 
   await lab.player.runUntilQuiet();
   lab.player.narrate("situation");
   expect(fullCaptionOf(defined(lab.stepPicture))).toBe(
-    "S3 leads, and S1 and S3 serve writes. S2 is down.",
+    `${t("step.state.some", { host: "S3", servers: "S1 and S3", count: 2 })} ${t("step.cause.down", { servers: "S2", count: 1 })}`,
   );
 });
 
@@ -246,7 +253,7 @@ test.each([
 ])("a write that %s is a past harm, and stays out of later captions", async (_, write) => {
   const start = "given established; c1: connect 1,2; advance 1s";
   const { lab, scene } = await explain(scriptOf(`${start}; ${write}; crash 3; advance 5s`));
-  expect(endingText(scene, defined(scene.ending))?.harm).toContain("create /a");
+  expect(endingText(scene, defined(scene.ending))?.harm).toContain(`${t("op.1")} /a`);
   expect(fullCaptionOf(scene)).not.toContain("CONNECTIONLOSS");
 
   const from = lab.position;
@@ -320,11 +327,17 @@ test("a retry loop keeps its wording", async () => {
 });
 
 test.each([
-  [`${SERVING}; fill-disk 1,2; c1: create /a; advance 1s`, "S1 and S2 halt: their disks are full."],
+  [
+    `${SERVING}; fill-disk 1,2; c1: create /a; advance 1s`,
+    saying("plural.halted.full", { host: "S1 and S2" }),
+  ],
   [`${SERVING}; partition 1->2; partition 3->1; advance 1s`, /S1.*S2.*\. .*S3.*S1/],
   [
     `${SERVING}; crash 1,2; flip-byte 1 current-epoch at 0; wipe 2; advance 1s; start 1,2`,
-    /S1 cannot use its disk.*S2 starts/,
+    inOrder(
+      saying(/^step\.refused\./, { host: "S1" }),
+      saying(/^step\.(started|phase\.start)/, { host: "S2" }),
+    ),
   ],
 ])("simultaneous events share a caption: %s", async (lines, expected) => {
   expect(await keyCaptions(lines)).toContainEqual(expect.stringMatching(expected));

@@ -1,7 +1,10 @@
 // Loading messages: whatever fails or overlaps, no message key is returned as text.
 import { beforeEach, expect, test, vi } from "vitest";
 
+import { readMessages } from "../../tools/messages";
+
 const FINDING = "finding.someServer";
+const [EN, ZH] = [readMessages("en"), readMessages("zh-CN")];
 
 /** Runs before each fetch of `language/part`. A test makes it wait or throw. */
 let beforeFetch: (file: string) => Promise<void> | void;
@@ -37,13 +40,13 @@ test("the first view fetches one part, in one language", async () => {
   const fetched: string[] = [];
   beforeFetch = (file) => void fetched.push(file);
   await i18n.setLanguage("zh-CN");
-  expect(i18n.t("lesson.all")).toBe("全部课程");
+  expect(i18n.t("lesson.all")).toBe(ZH["lesson.all"]);
   expect(new Set(fetched)).toEqual(new Set(["zh-CN/first-view"]));
 });
 
 test("a message is empty until its part has been fetched on demand", async () => {
   expect(i18n.t("scenario.all")).toBe("");
-  await expect.poll(() => i18n.t("scenario.all")).toBe("All scenarios");
+  await expect.poll(() => i18n.t("scenario.all")).toBe(EN["scenario.all"]);
 });
 
 test("a part is usable when its load resolves, even if a later load is still pending", async () => {
@@ -63,21 +66,24 @@ test("a part that fails rejects, does not affect other parts, and can be retried
   await i18n.loadFindings();
   failOn(/^$/);
   await i18n.loadMessages();
-  expect([i18n.isKey(FINDING), i18n.t("scenario.all")]).toEqual([true, "All scenarios"]);
+  expect([i18n.isKey(FINDING), i18n.t("scenario.all")]).toEqual([true, EN["scenario.all"]]);
 });
 
 test("a translation that fails to load falls back to English", async () => {
   await i18n.setLanguage("zh-CN");
   failOn(/zh-CN\/remainder/);
   await i18n.loadMessages();
-  expect([i18n.t("lesson.all"), i18n.t("scenario.all")]).toEqual(["全部课程", "All scenarios"]);
+  expect([i18n.t("lesson.all"), i18n.t("scenario.all")]).toEqual([
+    ZH["lesson.all"],
+    EN["scenario.all"],
+  ]);
 });
 
 test("a language change that fails keeps the current language", async () => {
   failOn(/zh-CN/);
   await expect(i18n.setLanguage("zh-CN")).rejects.toThrow("offline");
   await i18n.loadMessages();
-  expect([i18n.currentLanguage(), i18n.t("scenario.all")]).toEqual(["en", "All scenarios"]);
+  expect([i18n.currentLanguage(), i18n.t("scenario.all")]).toEqual(["en", EN["scenario.all"]]);
 });
 
 test("a part that is loading during a language change arrives in the new language", async () => {
@@ -86,7 +92,7 @@ test("a part that is loading during a language change arrives in the new languag
   await i18n.setLanguage("zh-CN");
   release();
   await loading;
-  expect(i18n.t("scenario.all")).toBe("全部场景");
+  expect(i18n.t("scenario.all")).toBe(ZH["scenario.all"]);
 });
 
 test("the last language change wins, whichever file arrives first", async () => {

@@ -9,10 +9,11 @@ import type { ActionTarget, ClientFrame, Narration, SentenceKey } from "../../sr
 import { captionFor, foldedSentences, joinSentences, type Scene } from "../../src/i18n/caption";
 import { LANGUAGES } from "../../src/i18n/language";
 import { isEmphasized, isName, type Part, textOf } from "../../src/i18n/parts";
-import { setLanguage } from "../../src/i18n/t.svelte";
+import { setLanguage, t } from "../../src/i18n/t.svelte";
 import { actionParts } from "../../src/lab/timeline/action-label";
 import { frame, item, server } from "../support/frames";
 import { recordOf } from "../support/step-pictures";
+import { said } from "../support/wording";
 
 beforeEach(() => setLanguage("en"));
 
@@ -109,7 +110,7 @@ describe("a lesson's captions", () => {
 
   test("call a standalone server ZooKeeper, but not a value", () => {
     expect(captionsOf("client.value.noPath", [{ value: { text: "S1" } }])).toEqual([
-      "ZooKeeper receives “S1”.",
+      t("step.client.value.noPath", { host: "ZooKeeper", value: "S1" }),
     ]);
   });
 
@@ -117,7 +118,9 @@ describe("a lesson's captions", () => {
     const counters = [1, 2, 3];
     const zxids = counters.map((counter) => ({ zxid: { zxid: { epoch: 1, counter } } }));
     const values = counters.map((counter) => ({ value: { text: `1:${counter}` } }));
-    expect(captionsOf("logged", zxids)).toEqual([expect.stringMatching(/1:3.*\(\+2 more\)$/)]);
+    expect(captionsOf("logged", zxids)).toEqual([
+      said("lesson.repeated", { text: /.*1:3.*/, count: 2 }),
+    ]);
     expect(captionsOf("client.value.noPath", values)).toHaveLength(3);
   });
 });

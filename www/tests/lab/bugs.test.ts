@@ -8,15 +8,17 @@ import { openBug, scriptOfBug } from "../../src/lab/bugs/scripts";
 import { bugSentence } from "../../src/i18n/bugs";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
+import { t } from "../../src/i18n/t.svelte";
 import { drawFrames, stubFrames } from "../support/animation-frames";
 import { realPort } from "../support/real";
+import { said } from "../support/wording";
 
 const ROOT = new URL("../../../", import.meta.url);
 const read = (path: string): Promise<string> => readFile(new URL(path, ROOT), "utf8");
 
 test("each bug has a sentence among the page's messages", () => {
   expect(ALL_BUGS.filter((bug) => !bugSentence(bug))).toEqual([]);
-  expect(bugSentence("M31")).toBe("A leader commits transactions out of order.");
+  expect(bugSentence("M31")).toBe(t("bug.M31"));
 });
 
 test("each bug that has a script can be watched", async () => {
@@ -46,7 +48,7 @@ test("an address without a script reports the reason", async () => {
   ]);
   expect([await openBug(lab, "#/bug/m42"), lab.problem?.message]).toEqual([
     false,
-    expect.stringContaining("has no demo script"),
+    said("bugs.noScript", { bug: "M42" }),
   ]);
 });
 

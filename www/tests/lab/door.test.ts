@@ -11,6 +11,7 @@ import { buildScene } from "../../src/stage/ensemble/scene";
 import { defined } from "../support/defined";
 import { realPort } from "../support/real";
 import { pictureOf } from "../support/scripted";
+import { saying } from "../support/wording";
 
 /** Returns the distinct captions of the opening write. truth.test.ts checks the other captions. */
 async function openingCaptions(): Promise<string[]> {
@@ -53,7 +54,7 @@ test("a failover is three captions that can be read, and shows only votes", asyn
   const pace = new CaptionPace(lab, (picture) => doorCaption(picture, null));
   const shownMs = new Map<string, number>();
   const kinds = new Set<string>();
-  for (let caption = ""; !caption.includes("Click it");) {
+  for (let caption = ""; !saying("door.oneDown").test(caption);) {
     const { timeMap } = defined(lab.recording);
     const stop = timeMap.at(defined(timeMap.stopAfter(lab.position)));
     const place = timeMap.place(Math.min(stop, lab.displayNow + FRAME_MS * pace.rate(FRAME_MS)));

@@ -5,8 +5,11 @@ import { freePlayScript, freePlaySizeOf } from "../../src/engine/model/setups/fr
 import { SERVERS_MAX } from "../../src/engine/model/setups/presets";
 import { PAXOS_DEFAULT, paxosScript } from "../../src/engine/model/setups/paxos-presets";
 import { suggestionFor } from "../../src/lab/actions/suggestion";
+import { t } from "../../src/i18n/t.svelte";
 import { defined } from "../support/defined";
+import { thinned } from "../support/part";
 import { captionsOf, durationOf, type Shown, virtualLab } from "../support/virtual-lab";
+import { inOrder, saying } from "../support/wording";
 
 const freePlay = (servers: number) => virtualLab(freePlayScript({ servers, clients: 1 }));
 
@@ -34,12 +37,15 @@ test("free play waits with `advance`, and recognizes its stored script of versio
   expect(freePlaySizeOf(stored)).toEqual(size);
 });
 
-test.each([1, 3, 5, 7])("with %i servers, the first Play lets idle time pass", async (servers) => {
-  const { lab, nextFrame, seconds } = await freePlay(servers);
-  lab.player.play();
-  while (lab.playing && seconds() < 10) await nextFrame();
-  expect(seconds()).toBeGreaterThanOrEqual(10);
-});
+test.each(thinned([1, 3, 5, 7], 2))(
+  "with %i servers, the first Play lets idle time pass",
+  async (servers) => {
+    const { lab, nextFrame, seconds } = await freePlay(servers);
+    lab.player.play();
+    while (lab.playing && seconds() < 10) await nextFrame();
+    expect(seconds()).toBeGreaterThanOrEqual(10);
+  },
+);
 
 test("each suggestion leads to the next, and the clock stops after each", async () => {
   const { lab, act, seconds } = await freePlay(3);
@@ -90,7 +96,7 @@ test("the tip suggests a color only while there are colors to pick", async () =>
 });
 
 test("beat by beat, a write takes about 13 s, and a failover about 35 s with any number of servers", async () => {
-  for (const servers of [3, 5, 9]) {
+  for (const servers of thinned([3, 5, 9], 3)) {
     const { act } = await freePlay(servers);
     expect(durationOf(await act('c1: set /color "pink"'))).toBeLessThan(14_500);
     const failover = durationOf(await act(`crash ${servers}`));
@@ -107,13 +113,15 @@ test("at twice the speed, the same captions take half the time", async () => {
   expect(durationOf(fast) / durationOf(slow)).toBeCloseTo(0.5, 1);
 });
 
+const VOTE = t("travel.vote", { from: "S4", count: 1 });
+
 test("a cause is named in flight, and its decision is added when it lands", async () => {
   const { lab, play } = await freePlay(5);
   await lab.edits.act("crash 5");
   const pictures = await play();
   const inFlight = defined(pictures.find(({ beat }) => beat?.causes?.length));
   const tokens = inFlight.flights.filter(({ isBackground }) => !isBackground);
-  expect(captionsOf([inFlight])).toMatchObject([{ text: "S4 sends its vote." }]);
+  expect(captionsOf([inFlight])).toMatchObject([{ text: VOTE }]);
   expect(tokens.map(({ flight }) => `${flight.from} ${flight.to}`)).toEqual([
     "s4 s1",
     "s4 s2",
@@ -121,7 +129,7 @@ test("a cause is named in flight, and its decision is added when it lands", asyn
   ]);
   expect(inFlight.flights.length).toBe(12);
   expect(textOf(captionsOf(pictures))).toContain(
-    "S4 sends its vote. S1, S2, and S3 switch their votes to S4: equal epoch and zxid, higher id.",
+    `${VOTE} ${t("plural.vote.adopted.Sid", { host: "S1, S2, and S3", leader: "S4" })}`,
   );
 });
 
@@ -134,34 +142,42 @@ test("a pause keeps the caption and the messages, and Play continues from there"
   expect(paused.beat).toBe(before.beat);
   expect(paused.flights.map(({ progress }) => progress)).toEqual([before.flights[0]?.progress]);
   lab.player.play();
-  expect(textOf(captionsOf(await play()))).toContain("C1 receives OK");
+  expect(textOf(captionsOf(await play()))).toMatch(
+    saying(/^step\.result\.(ok|zxid)$/, { host: "C1" }),
+  );
 });
 
 test("a zxid that is in no log is explained once, where it first decides", async () => {
   const { act } = await freePlay(3);
   for (const line of ["crash 3", "crash 1"]) await act(line);
-  const text = textOf(await act("start 1"));
-  expect(text.match(/2:0 is in no log/g)).toHaveLength(1);
-  expect(text.indexOf("2:0")).toBeGreaterThan(text.lastIndexOf("\n", text.indexOf("is in no log")));
+  const texts = (await act("start 1")).map(({ text }) => text);
+  const explanation = t("step.phase.zxid.start", { zxid: "2:0" });
+  expect(texts.join().split(explanation)).toHaveLength(2);
+  expect(texts.find((text) => text.includes("2:0"))).toContain(explanation);
 });
 
 test("a quorum that loses and an epoch that beats a longer log are explained", async () => {
   const start = "zablab script 2\ngiven servers 3\n";
   const together = await virtualLab(start);
   expect(textOf(await together.act("start all"))).toMatch(
-    /S1 counts a quorum for S2, and waits 200 ms[^]*S1 gives up its quorum for S2/,
+    inOrder(
+      t("step.phase.quorum", { host: "S1", candidate: "S2", ms: 200 }),
+      saying("step.phase.quorum.abandoned", { host: "S1", candidate: "S2" }),
+    ),
   );
 
   const logs =
     "given log all: (1,1)\ngiven log 1: (1,2)\ngiven accepted-epoch 2: 2\ngiven current-epoch 2: 2\n";
   const behind = await virtualLab(start + logs);
-  expect(textOf(await behind.act("start 1,2"))).toContain("S1's higher zxid, 1:2, does not count");
+  expect(textOf(await behind.act("start 1,2"))).toContain(
+    t("step.phase.zxid.beaten", { other: "S1", zxid: "1:2" }),
+  );
 });
 
 test("a workload is one batch", async () => {
   const { act } = await freePlay(3);
   const captions = await act("c1: create /s sequential times 40");
-  expect(textOf(captions)).toContain("40 × create /s");
+  expect(textOf(captions)).toContain(`40 × ${t("op.1")} /s`);
   expect(durationOf(captions)).toBeLessThan(30_000);
 });
 
@@ -169,7 +185,9 @@ test("a message that a partition stops is a token, and the caption says so", asy
   const { lab, play } = await freePlay(3);
   for (const line of ["partition 2 from 3", 'c1: set /color "pink"']) await lab.edits.act(line);
   const blocked = (await play()).findLast(({ beat }) => beat?.sentences[0]?.key === "proposed");
-  expect(textOf(captionsOf([defined(blocked)]))).toContain("PROPOSAL message to S2 is blocked.");
+  expect(textOf(captionsOf([defined(blocked)]))).toContain(
+    t("step.phase.blocked", { packet: "PROPOSAL", to: "S2" }),
+  );
   expect(blocked?.flights.find(({ cut }) => cut)).toMatchObject({ isBackground: false });
 });
 
@@ -179,25 +197,36 @@ test("at rest, the headline is about the present, and not about an earlier harm"
   await play(4_500);
   const interrupted = await act("crash 3");
   expect(textOf(interrupted)).toContain("CONNECTIONLOSS");
-  expect(interrupted.at(-1)?.text).toBe("S2 leads, and S1 and S2 serve writes. S3 is down.");
+  expect(interrupted.at(-1)?.text).toBe(
+    `${t("step.state.some", { host: "S2", servers: "S1 and S2", count: 2 })} ${t("step.cause.down", { servers: "S3", count: 1 })}`,
+  );
 
   await act("c1: create /e ephemeral");
   expect((await act("c1: pause")).at(-1)?.text).toMatch(/\/e/);
-  expect((await act("start 3")).at(-1)?.text).toMatch(/^S2 leads epoch 2/);
+  expect((await act("start 3")).at(-1)?.text).toMatch(
+    saying("step.state.all", { host: "S2", epoch: 2 }),
+  );
 });
 
 test("Paxos by hand plays in beats", async () => {
   const { act } = await virtualLab(paxosScript(PAXOS_DEFAULT));
-  expect(textOf(await act('P1: prepare 1 "a"'))).toContain("A1, A2, and A3 promise 1·P1");
-  expect(textOf(await act("P1: accept"))).toMatch(/accept “a”.*so “a” is chosen/);
+  expect(textOf(await act('P1: prepare 1 "a"'))).toContain(
+    t("plural.promise.empty", { host: "A1, A2, and A3", ballot: "1·P1" }),
+  );
+  expect(textOf(await act("P1: accept"))).toMatch(
+    inOrder(
+      saying("plural.value.accepted", { value: "a" }),
+      t("step.phase.chosen", { value: "a" }),
+    ),
+  );
 });
 
 test("a held message leaves the time to release it, and the loop that it causes is counted", async () => {
   const { lab, act } = await freePlay(3);
   await lab.edits.act("hold 3->2 PROPOSAL");
   const captions = await act('c1: set /color "pink"');
-  expect(textOf(captions)).toContain("COMMIT message to S2 is held.");
-  expect(textOf(captions)).toMatch(/^(Decisions that repeat|Further).*: \d+/m);
+  expect(textOf(captions)).toContain(t("step.phase.held", { packet: "COMMIT", to: "S2" }));
+  expect(textOf(captions)).toMatch(saying(/^step\.phase\.repeated/, { count: /\d+/ }));
   expect(Math.max(...captions.map(({ ms }) => ms))).toBeGreaterThan(7_000);
 });
 
@@ -206,7 +235,9 @@ test("a Paxos message that a partition stops is a token, and the caption says so
   for (const line of ['P1: prepare 1 "a"', "partition P1 from A3"]) await act(line);
   await lab.edits.act("P1: accept");
   const pictures = await play();
-  expect(textOf(captionsOf(pictures))).toContain("ACCEPT message to A3 is blocked.");
+  expect(textOf(captionsOf(pictures))).toContain(
+    t("step.phase.blocked", { packet: "ACCEPT", to: "A3" }),
+  );
   const shares = pictures.flatMap(({ flights }) =>
     flights.filter(({ cut, isBackground }) => cut && !isBackground).map(({ progress }) => progress),
   );
@@ -222,6 +253,6 @@ test("a crashed server is not said to send the messages that it has left in flig
   lab.player.seekPosition(defined(proposed).cursor.position);
   await lab.edits.act("crash 3");
   const text = textOf(captionsOf(await play()));
-  expect(text).toContain("S3 sent PROPOSAL before going down.");
-  expect(text).not.toContain("S3 sends");
+  expect(text).toContain(t("travel.earlier", { from: "S3", name: "PROPOSAL" }));
+  expect(text).not.toMatch(saying(/^travel\.(?!earlier)/, { from: "S3" }));
 });

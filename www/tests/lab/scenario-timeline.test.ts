@@ -5,10 +5,11 @@ import { describe, expect, test, vi } from "vitest";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import { annotationsOf } from "../../src/lab/timeline/phase-and-outage-labels";
-import { actionLabel } from "../../src/lab/timeline/action-label";
+import { actionLabel, capitalize } from "../../src/lab/timeline/action-label";
 import { scenarioActions } from "../../src/lab/timeline/scenario-actions";
 import { placeLabels, spreadApart } from "../../src/lab/timeline/scenario-layout";
 import { trackLength, trackScale } from "../../src/lab/timeline/track-scale";
+import { t } from "../../src/i18n/t.svelte";
 import { defined } from "../support/defined";
 import { detailsOf, realPort } from "../support/real";
 import { pictureOf, SERVING } from "../support/scripted";
@@ -61,10 +62,13 @@ async function playUntilStopped(lab: Lab): Promise<void> {
   while (lab.playing) await new Promise(setImmediate);
 }
 
+const labelOf = (keyword: "crash" | "pause" | "start", target: string): string =>
+  capitalize(t(`timeline.action.${keyword}`, { target }));
+
 describe("an outline", () => {
   test("reveals the whole script on the track only, and only for its own run", async () => {
     const lab = await openOutlined();
-    expect(labelsOf(lab)).toEqual(["Crash S2, S3", "Start S2"]);
+    expect(labelsOf(lab)).toEqual([labelOf("crash", "S2, S3"), labelOf("start", "S2")]);
     expect([lab.phases.at(-1)?.epoch, lab.track.phases.at(-1)?.epoch]).toEqual([1, 2]);
     lab.player.seekDisplayTime(Infinity);
     expect(pictureOf(lab).ensemble?.epoch).toBe(2);
@@ -84,7 +88,11 @@ describe("an outline", () => {
     const lab = await openOutlined();
     const outline = defined(lab.outline);
     await lab.edits.act("pause 1");
-    const expected = [{ setupEnd: outline.setupEnd, screens: [] }, ["Pause S1"], lab.position];
+    const expected = [
+      { setupEnd: outline.setupEnd, screens: [] },
+      [labelOf("pause", "S1")],
+      lab.position,
+    ];
     expect([lab.trackOutline, labelsOf(lab), lab.track.end]).toMatchObject(expected);
 
     await lab.opener.openLink(await linkOf(lab));
@@ -141,25 +149,30 @@ describe("the labeled actions", () => {
       .join("; ");
   }
 
-  test.each([
-    ["hold 1o.3; crash 3; drop 1o.3; release 1o", "crash S3"],
-    ["hold 1o.3; drop 1o.3; release 1o", "drop a message"],
-    ["crash 1; crash 2; crash 3; start 1", "crash S1, S2, S3; start S1"],
-    ["partition 1->3; partition 2->3", "block S1, S2→S3"],
-    ["delay 5->1 70ms; delay 5->2 70ms", "delay S5→S1, S2"],
-    ["delay 5->1 70ms; delay 5->2 80ms", "delay S5→S1; delay S5→S2"],
-    ["partition 1 from 3; partition 2 from 3", "block S1–S3; block S2–S3"],
-    ["reset 8; reset 9", "reset a connection; reset a connection"],
-  ])("of `%s`", (lines, expected) => {
-    expect(labeled(["start 1", lines])).toBe(expected);
+  test("of one instant are as recorded", () => {
+    const instants = [
+      "hold 1o.3; crash 3; drop 1o.3; release 1o",
+      "hold 1o.3; drop 1o.3; release 1o",
+      "crash 1; crash 2; crash 3; start 1",
+      "partition 1->3; partition 2->3",
+      "delay 5->1 70ms; delay 5->2 70ms",
+      "delay 5->1 70ms; delay 5->2 80ms",
+      "partition 1 from 3; partition 2 from 3",
+      "reset 8; reset 9",
+    ];
+    expect(instants.map((lines) => `${lines} => ${labeled(["start 1", lines])}`)).toMatchSnapshot();
   });
 
   test("of the setup are the faults at its ends", () => {
-    expect(labeled(["crash 1", "pause 2", "c1: get /a; crash 3"], 4)).toBe("crash S1; crash S3");
+    expect(labeled(["crash 1", "pause 2", "c1: get /a; crash 3"], 4)).toBe(
+      ["S1", "S3"].map((target) => t("timeline.action.crash", { target })).join("; "),
+    );
   });
 
   test("include the user's own holds", () => {
-    expect(labeled(["hold 1o.1", "hold 1o.2"], 0, 1)).toBe("hold a message");
+    expect(labeled(["hold 1o.1", "hold 1o.2"], 0, 1)).toBe(
+      t("timeline.action.hold", { target: t("word.someMessage") }),
+    );
   });
 });
 

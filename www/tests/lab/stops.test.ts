@@ -6,6 +6,7 @@ import { filmOf } from "../../src/lab/export/film";
 import { keptStops, ownStops } from "../../src/lab/transcript/stops";
 import { defined } from "../support/defined";
 import { virtualLab } from "../support/virtual-lab";
+import { saying } from "../support/wording";
 
 async function clicked(script: string, ...actions: string[]) {
   const { lab, play } = await virtualLab(script, true);
@@ -18,7 +19,7 @@ async function clicked(script: string, ...actions: string[]) {
 }
 
 test.each([
-  ["crash 3", /^S3, the leader, crashes/],
+  ["crash 3", saying("step.phase.crash.leader", { host: "S3" })],
   ['c1: set /color "pink"', /^C1 .*pink/],
 ])("free play begins at the action %s, and every stop has a name", async (action, title) => {
   const { lab, stops } = await clicked(freePlayScript(FREE_PLAY), action);
@@ -31,7 +32,7 @@ test.each([
 test("a run that begins with an election keeps it", async () => {
   const script = "zablab script 2\ngiven servers 3\nstart all\nadvance 2s\n";
   const { stops } = await clicked(script, "advance 2s");
-  expect(stops.map(({ title }) => title).join()).toMatch(/S3 wins/);
+  expect(stops.map(({ title }) => title).join()).toMatch(saying("step.phase.win", { host: "S3" }));
 });
 
 test("playing to a stop ends there, with its line as the caption", async () => {
@@ -58,9 +59,9 @@ test("a film shows the chosen lines in order, and none of the others", async () 
 });
 
 test.each([
-  ["NOTIFICATION", /wins the election/],
-  ["LEADERINFO", /proposes epoch 2/],
-  ["NEWLEADER", /starts serving/],
+  ["NOTIFICATION", saying("step.phase.win")],
+  ["LEADERINFO", saying(/^step\.(phase\.epoch|epoch\.chosen)$/, { epoch: 2 })],
+  ["NEWLEADER", saying(/^step\.established/)],
 ])("in a film, %s travels under the line of its own phase", async (kind, line) => {
   const { record, stops } = await clicked(freePlayScript(FREE_PLAY), "crash 3");
   const first = filmOf(record, 0, stops, []).find(({ picture }) =>

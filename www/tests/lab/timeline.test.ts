@@ -3,7 +3,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
 import type { Span } from "../../src/engine/model/record/phases-and-outages";
-import { actionLabel } from "../../src/lab/timeline/action-label";
+import { actionLabel, capitalize } from "../../src/lab/timeline/action-label";
 import {
   annotationsOf,
   omittedFrom,
@@ -21,45 +21,59 @@ import {
   widthsToScale,
 } from "../../src/lab/timeline/label-layout";
 import { trackLength } from "../../src/lab/timeline/track-scale";
+import { t } from "../../src/i18n/t.svelte";
 import { defined } from "../support/defined";
 import { flight } from "../support/frames";
 import { detailsOf } from "../support/real";
 import { labAfter, pictureOf, SERVING } from "../support/scripted";
+import { said } from "../support/wording";
 
-test.each([
-  ["hold 13o.8", "hold PROPOSAL 1:2 S3→S1"],
-  ["release 13o", "release S3→S1"],
-  ["drop 13o.8", "drop PROPOSAL 1:2 S3→S1"],
-  ["crash 2 keep all", "crash S2"],
-  ["start 1,3", "start S1, S3"],
-  ["start all", "start all servers"],
-  ["partition 1 from 2", "block S1–S2"],
-  ["partition 1,2 from 3..5", "partition S1, S2 | S3–S5"],
-  ["partition 1->c1", "block S1→C1"],
-  ["heal", "heal all links"],
-  ["block-port 2 quorum for 3s", "block S2's quorum port for 3 s"],
-  ["isolate c1", "partition C1"],
-  [`c1: cli "get -w '/a b'"`, "C1 get /a b"],
-  ["c1: release /lease", "C1 release /lease"],
-  ["pause 3 for 1500ms", "pause S3 for 1.5 s"],
-  ["c1: pause for 8s", "pause C1 for 8 s"],
-  ['c1: lock "/l" for 8s', "C1 lock /l"],
-  ['isolate site "上海 \\"A\\"" for 20s', 'partition 上海 "A" for 20 s'],
-  ["power-off site eu-west-1", "power off eu-west-1"],
-  ['c1: create /first "hello there"', "C1 create /first"],
-  ["c1: pause", "pause C1"],
-  ["c2: connect 2,3", "connect C2"],
-  ["reset 13", "reset a connection"],
-  ["force-election", "force an election"],
-  ["chaos seed 7 every 2s times 5", "start random faults"],
-])("the label of `%s`", (line, label) => {
+const ACTIONS = [
+  "hold 13o.8",
+  "release 13o",
+  "drop 13o.8",
+  "crash 2 keep all",
+  "start 1,3",
+  "start all",
+  "partition 1 from 2",
+  "partition 1,2 from 3..5",
+  "partition 1->c1",
+  "heal",
+  "block-port 2 quorum for 3s",
+  "isolate c1",
+  `c1: cli "get -w '/a b'"`,
+  "c1: release /lease",
+  "pause 3 for 1500ms",
+  "c1: pause for 8s",
+  'c1: lock "/l" for 8s',
+  'isolate site "上海 \\"A\\"" for 20s',
+  "power-off site eu-west-1",
+  'c1: create /first "hello there"',
+  "c1: pause",
+  "c2: connect 2,3",
+  "reset 13",
+  "force-election",
+  "chaos seed 7 every 2s times 5",
+];
+
+const labelOf = (keyword: "crash" | "pause" | "partition", target: string): string =>
+  capitalize(t(`timeline.action.${keyword}`, { target }));
+const broadcastIn = (epoch: number): string =>
+  t("timeline.phase.withEpoch", { name: t("timeline.phase.broadcast"), epoch });
+
+test("the labels of actions are as recorded", () => {
   const message = flight("13o.8", { from: "s3", to: "s1", zxid: { epoch: 1, counter: 2 } });
-  expect(actionLabel(detailsOf(line), message, { servers: [] })).toBe(label);
+  const labels = ACTIONS.map(
+    (line) => `${line} => ${actionLabel(detailsOf(line), message, { servers: [] })}`,
+  );
+  expect(labels).toMatchSnapshot();
 });
 
 test("the label of a healed partition omits its sides if one has no servers", () => {
   const target = { is: "sides" as const, hosts: [], others: [{ is: "server" as const, sid: 1 }] };
-  expect(actionLabel({ ...detailsOf("heal"), target }, null, { servers: [] })).toBe("heal");
+  expect(actionLabel({ ...detailsOf("heal"), target }, null, { servers: [] })).toBe(
+    t("timeline.action.heal", { target: "" }).trim(),
+  );
 });
 
 test("durations keep two significant digits", () => {
@@ -71,7 +85,7 @@ test("simultaneous faults of one kind share a label, and the others are counted"
   for (const line of ["pause 1", "crash 2", "crash 3"]) await lab.edits.act(line);
   const annotations = annotationsOf(lab, pictureOf(lab));
   const labeled = annotations.filter(({ label }) => label !== "");
-  expect(labeled.at(-1)?.label).toBe("Crash S2, S3");
+  expect(labeled.at(-1)?.label).toBe(labelOf("crash", "S2, S3"));
   const actions = lab.track.actions.filter(({ position }) => lab.frameAt(position)?.at_us);
   expect(omittedFrom(annotations, []).count).toBe(actions.length - 1);
 });
@@ -80,21 +94,23 @@ test("a failover shows its phases, outage and cause, but only once they have bee
   const lab = await labAfter(...SERVING);
   const labels = () => annotationsOf(lab, pictureOf(lab)).flatMap(({ label }) => label || []);
   await lab.edits.act("pause 3");
-  expect(labels().at(-1)).toBe("Pause S3");
+  expect(labels().at(-1)).toBe(labelOf("pause", "S3"));
   expect(lab.phases.map((span) => phaseLabels(span)[0]).slice(-2)).toEqual([
-    "Broadcast · epoch 1",
-    "Leader silent",
-  ]);
-  expect(lab.outages.map((outage) => outageLabels(outage)[0])).toEqual(["Outage"]);
-  await lab.player.runUntilQuiet();
-  expect(lab.phases.map((span) => phaseLabels(span)[0]).slice(-4)).toEqual([
-    "Election",
-    "Discovery",
-    "Sync",
-    "Broadcast · epoch 2",
+    broadcastIn(1),
+    t("timeline.phase.leader-silent"),
   ]);
   expect(lab.outages.map((outage) => outageLabels(outage)[0])).toEqual([
-    expect.stringMatching(/^Outage \d+\.\d s$/),
+    t("timeline.outage.start"),
+  ]);
+  await lab.player.runUntilQuiet();
+  expect(lab.phases.map((span) => phaseLabels(span)[0]).slice(-4)).toEqual([
+    t("timeline.phase.election"),
+    t("timeline.phase.discovery"),
+    t("timeline.phase.sync"),
+    broadcastIn(2),
+  ]);
+  expect(lab.outages.map((outage) => outageLabels(outage)[0])).toEqual([
+    said("timeline.outage", { duration: /\d+\.\d s/ }),
   ]);
 });
 
@@ -122,13 +138,16 @@ test("a branch is named after the action that created it, or the first one after
   const names = () => lab.lanes.map((branch) => branchName(branch, lab.picture));
   await lab.edits.act("c1: pause");
   await lab.edits.undo();
-  expect(names()).toEqual(["Original run", "Undo: pause C1"]);
+  expect(names()).toEqual([
+    t("timeline.branch.main"),
+    t("timeline.branch.undo", { action: t("timeline.action.pause", { target: "C1" }) }),
+  ]);
   await lab.edits.act("crash 1");
   await lab.player.runUntilQuiet();
-  expect(names()).toEqual(["Original run", "Crash S1"]);
+  expect(names()).toEqual([t("timeline.branch.main"), labelOf("crash", "S1")]);
   lab.player.stepBack();
   await lab.edits.act("partition 2 from 1,3");
-  expect(names()[2]).toBe("Partition S2");
+  expect(names()[2]).toBe(labelOf("partition", "S2"));
   lab.edits.nameBranch(1, "mine");
   expect(names()[1]).toBe("mine");
 });
@@ -142,9 +161,9 @@ test("a branch of a link is not named after one link of its partition", async ()
     true,
   );
   const names = () => lab.lanes.map((branch) => branchName(branch, lab.picture));
-  expect(names()).toEqual(["Original run", "Partition"]);
+  expect(names()).toEqual([t("timeline.branch.main"), labelOf("partition", "").trim()]);
   await lab.edits.switchBranch(1);
-  expect(names()).toEqual(["Original run", "Partition S2"]);
+  expect(names()).toEqual([t("timeline.branch.main"), labelOf("partition", "S2")]);
 });
 
 describe("the layout", () => {

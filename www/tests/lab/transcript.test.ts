@@ -5,11 +5,15 @@ import type { Lab } from "../../src/engine/model/lab.svelte";
 import type { Picture } from "../../src/engine/model/picture/picture";
 import { freePlayScript } from "../../src/engine/model/setups/free-play";
 import { transcriptLines } from "../../src/lab/export/transcript";
+import { t } from "../../src/i18n/t.svelte";
 import { unsteadyCauses } from "../support/beat-defects";
 import { defined } from "../support/defined";
 import { captionsOf, FRAME_MS, virtualLab } from "../support/virtual-lab";
+import { inOrder, saying } from "../support/wording";
 
 const PINK = 'c1: set /color "pink"';
+const S2_VOTES = t("travel.vote", { from: "S2", count: 1 });
+const S2_WINS = t("step.phase.win", { host: "S2" });
 
 const freePlay = (servers: number) => virtualLab(freePlayScript({ servers, clients: 1 }), true);
 const textsOf = (lab: Lab): string[] => transcriptLines(lab, Infinity).map(({ text }) => text);
@@ -31,7 +35,7 @@ test.each([3, 5])("with %i servers, each action comes to rest in its time", asyn
     expect(pictures.length * FRAME_MS, line).toBeLessThanOrEqual(limit);
     expect(still.length / pictures.length, line).toBeLessThanOrEqual(0.25);
     expect(unsteadyCauses(pictures), line).toEqual([]);
-    expect(captionsOf(pictures).at(-1)?.text, line).toMatch(/^S\d leads/);
+    expect(captionsOf(pictures).at(-1)?.text, line).toMatch(saying(/^step\.state\.(all|some)$/));
     if (line === PINK) continue;
 
     const compared = pictures.filter(({ line, frame }) => line && frame.compared?.[0]?.switched);
@@ -47,9 +51,16 @@ test("a write at an isolated leader has its verdict, and the session lasts", asy
   await act(PINK);
   await act("heal");
   expect(textsOf(lab).join("\n")).toMatch(
-    /is blocked[^]*time out[^]*S2 wins[^]*“pink” is lost[^]*keeps its session[^]*S3 discards 1:3/,
+    inOrder(
+      saying(/^(step|several)\.phase\.blocked$/),
+      saying("plural.phase.election.timeout"),
+      S2_WINS,
+      saying("step.phase.write.lost", { op: /.*“pink”/ }),
+      saying("step.phase.reconnected"),
+      saying("step.phase.discards", { host: "S3", zxid: "1:3" }),
+    ),
   );
-  expect(textsOf(lab).at(-1)).toBe("S2 leads epoch 2, and all 3 servers serve.");
+  expect(textsOf(lab).at(-1)).toBe(t("step.state.all", { host: "S2", epoch: 2, count: 3 }));
 });
 
 test("a write that cannot commit is still open, on the disks that have it", async () => {
@@ -57,9 +68,7 @@ test("a write that cannot commit is still open, on the disks that have it", asyn
   await act("c1: move-to 3");
   await lab.edits.act("pause 1,2");
   await act(PINK);
-  expect(textsOf(lab).at(-1)).toContain(
-    "is still open: 1:3 is uncommitted, and on the disk of S3.",
-  );
+  expect(textsOf(lab).at(-1)).toMatch(saying("step.open.logged", { zxid: "1:3", servers: "S3" }));
 });
 
 test("a line is replayed beat by beat, and the run then rests where it was", async () => {
@@ -72,8 +81,10 @@ test("a line is replayed beat by beat, and the run then rests where it was", asy
   await play(1_000);
   lab.player.replayLine(defined(linesOf(lab).findLast(({ kind }) => kind === "election")));
   const captions = captionsOf(await play()).map(({ text }) => text);
-  expect(captions.join("\n")).toMatch(/S2 sends its vote[^]*counts? a quorum[^]*S2 wins/);
-  expect(captions.join("\n")).not.toContain("proposes epoch");
+  expect(captions.join("\n")).toMatch(
+    inOrder(S2_VOTES, saying(/^(step|plural)\.phase\.quorum$/), S2_WINS),
+  );
+  expect(captions.join("\n")).not.toMatch(saying(/^step\.(phase\.epoch|epoch\.chosen)$/));
   expect([lab.cursor, lab.resting, textsOf(lab)]).toEqual([cursor, true, before]);
 });
 
@@ -83,13 +94,13 @@ test("a branch has its own lines", async () => {
   await act("crash 3");
   lab.player.seekPosition(position);
   await act("crash 1");
-  expect(textsOf(lab).join("\n")).not.toContain("S2 wins");
+  expect(textsOf(lab).join("\n")).not.toContain(S2_WINS);
   await lab.edits.switchBranch(0);
-  expect(textsOf(lab).join("\n")).toContain("S2 wins");
+  expect(textsOf(lab).join("\n")).toContain(S2_WINS);
 });
 
 test("on request, playback waits for each caption", async () => {
   const { lab, act } = await freePlay(3);
   lab.player.configure({ waitsForReader: true });
-  expect((await act("crash 3")).map(({ text }) => text).join()).toContain("S2 sends its vote.");
+  expect((await act("crash 3")).map(({ text }) => text).join()).toContain(S2_VOTES);
 });

@@ -12,8 +12,11 @@ import { sweepIn, withSweep } from "../../src/lab/what-if/sweep-query";
 import { watchVariant } from "../../src/lab/what-if/watch-variant";
 import { faultLabel, momentCaption, sceneOf, wordBands } from "../../src/lab/what-if/wording";
 import { annotationsOf } from "../../src/lab/timeline/phase-and-outage-labels";
+import { t } from "../../src/i18n/t.svelte";
+import { capitalize } from "../../src/lab/timeline/action-label";
 import { defined } from "../support/defined";
 import { realPort } from "../support/real";
+import { inOrder, saying } from "../support/wording";
 
 const SERVING = ["given established", "c1: connect 1,2,3", "advance 1s"];
 const CRASHED_IN_WRITE = [...SERVING, "c1: create /a", "advance 25ms", "crash 3", "advance 1s"];
@@ -43,14 +46,31 @@ describe("a sweep", () => {
     const bands = wordBands(sceneOf(lab), result);
 
     expect(bands.map(({ lines }) => lines)).toEqual([
-      ["/a does not exist", "C1 gets CONNECTIONLOSS"],
-      ["/a exists", "C1 gets CONNECTIONLOSS"],
-      ["/a exists", "C1 gets OK"],
+      [
+        t("why.outcome.absent", { path: "/a" }),
+        t("why.outcome.result", { hosts: "C1", value: "CONNECTIONLOSS" }),
+      ],
+      [
+        t("why.outcome.exists", { path: "/a" }),
+        t("why.outcome.result", { hosts: "C1", value: "CONNECTIONLOSS" }),
+      ],
+      [
+        t("why.outcome.exists", { path: "/a" }),
+        t("why.outcome.result", { hosts: "C1", value: "OK" }),
+      ],
     ]);
-    expect(momentCaption(sceneOf(lab), sweep, bands[1], 0)).toEqual({
-      headline: "If S3 crashes now, in the end: /a exists. C1 gets CONNECTIONLOSS.",
-      detail: "This moment is after “S3 sends PROPOSAL”, but before “S3 sends COMMIT”.",
-    });
+    const { headline, detail } = momentCaption(sceneOf(lab), sweep, bands[1], 0);
+    const event = t("whatIf.event.crash", { server: "S3" });
+    expect(headline).toMatch(
+      saying("whatIf.moments.caption", {
+        event,
+        outcome: inOrder(...defined(bands[1]).lines, "."),
+      }),
+    );
+    const sends = (value: string): string => t("why.moment.sends", { hosts: "S3", value });
+    expect(detail).toBe(
+      t("whatIf.borders.both", { after: sends("PROPOSAL"), before: sends("COMMIT") }),
+    );
     await expect.poll(() => serversDown(sweep)).toEqual([3]);
     expect(sweep.picture?.running.get("s3")).toBe(false);
     expect(sweep.picture?.flights.map(({ flight }) => flight.kind)).toEqual([
@@ -74,7 +94,9 @@ describe("a sweep", () => {
     const lab = await labWith([...SERVING, "pause 1,2 for 1s"]);
     const sweep = new Sweep(lab);
     await sweep.open({});
-    expect(faultLabel(sceneOf(lab), sweep)).toMatch(/^Pause S1, S2/);
+    expect(faultLabel(sceneOf(lab), sweep)).toContain(
+      capitalize(t("timeline.action.pause", { target: "S1, S2" })),
+    );
   });
 
   test("has one name for a partition, which is that of the timeline", async () => {
@@ -82,11 +104,13 @@ describe("a sweep", () => {
     const sweep = new Sweep(lab);
     await sweep.open({});
     const [band] = wordBands(sceneOf(lab), defined(sweep.result));
-    expect(momentCaption(sceneOf(lab), sweep, band, 0).headline).toContain("“Partition S4, S5”");
+    expect(momentCaption(sceneOf(lab), sweep, band, 0).headline).toContain(
+      capitalize(t("timeline.action.partition", { target: "S4, S5" })),
+    );
   });
 
   test("keeps the reader's question for another value, and in its link", async () => {
-    const lab = await labWith([...SERVING, "pause 3 for 8s", "c1: create /a", "advance 9s"]);
+    const lab = await labWith([...SERVING, "pause 3 for 100ms", "c1: create /a", "advance 1s"]);
     const sweep = new Sweep(lab);
     await sweep.open({ value: "sync-limit", about: "leader" });
     await sweep.ask("request");
@@ -98,7 +122,7 @@ describe("a sweep", () => {
   });
 
   test("begins with the setting of the story, rather than with the fault's duration", async () => {
-    const lab = await labWith([...SERVING, "pause 3 for 8s", "advance 9s"]);
+    const lab = await labWith([...SERVING, "pause 3 for 100ms", "advance 1s"]);
     const sweep = new Sweep(lab);
     await sweep.open({ value: "any", preferred: "sync-limit" });
     expect(sweep.request).toEqual({ value: "sync-limit" });

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { Draft } from "../../src/lab/editor/draft.svelte";
 import { realPort } from "../support/real";
+import { saying } from "../support/wording";
 
 async function paste(text: string): Promise<{ script: string; notes: string[]; error?: string }> {
   const draft = new Draft(new Lab(realPort()));
@@ -79,11 +80,17 @@ test.each(["valueFrom: {configMapKeyRef: {name: zk, key: tick}}", "value: {{ .Va
 );
 
 test.each([
-  [mapping("a,b,c"), "Line 6:"],
-  [configMap(["initLimit=7", "", "tickTime=soon"]), "Line 6:"],
-  [mapping(LIST).replace("    image", "\timage"), /not valid YAML: Tabs .* line 3/],
-  [`${mapping(LIST)}    environment: {}`, /not valid YAML: .* unique at line 7/],
-  [mapping("*servers"), /not valid YAML: Unresolved alias .*servers/],
+  [mapping("a,b,c"), saying(/^issue\.zoo-cfg-value/, { line: 6 })],
+  [configMap(["initLimit=7", "", "tickTime=soon"]), saying(/^issue\.zoo-cfg-value/, { line: 6 })],
+  [
+    mapping(LIST).replace("    image", "\timage"),
+    saying("zooCfg.invalidYaml", { reason: /Tabs .* line 3.*/ }),
+  ],
+  [
+    `${mapping(LIST)}    environment: {}`,
+    saying("zooCfg.invalidYaml", { reason: /.* unique at line 7.*/ }),
+  ],
+  [mapping("*servers"), saying("zooCfg.invalidYaml", { reason: /Unresolved alias .*servers.*/ })],
 ])("an error names its place: %j", async (text, message) => {
   expect((await paste(text)).error).toMatch(message);
 });

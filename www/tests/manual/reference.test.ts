@@ -22,6 +22,7 @@ import { TEXTS, loadArticles } from "../../src/manual/texts";
 import { currentId } from "../../src/ui/old-ids";
 import { thinned } from "../support/part";
 import { realPort } from "../support/real";
+import { saying } from "../support/wording";
 
 const lab = new Lab(realPort());
 
@@ -95,7 +96,7 @@ test.each(SCENARIOS)(
 
 const DRAWN = SCENARIOS.filter((item) => !hasTooManyClients(item)).map(({ id }) => id);
 
-test.each(thinned(DRAWN, 20))("scenario %s opens before its point", async (id) => {
+test.each(thinned(DRAWN, 40))("scenario %s opens before its point", async (id) => {
   expect(await open(`#/scenario/${id}`), lab.problem?.message).not.toBeNull();
   expect(lab.cursor.position).toBeLessThan(lab.outline?.screens.at(-1) ?? 0);
 });
@@ -144,17 +145,20 @@ test("a story opens at its first screen, and an index entry in it has only its p
 });
 
 test.each([
-  ["zb-99", "There is no scenario “zb-99”"],
-  ["conditional-write/third", "no mark “third”. Available marks: start, read, "],
-  ["conditional-write/packet.SNAP", "no mark “packet.SNAP”"],
+  ["zb-99", saying("scenario.unknown", { id: "zb-99" })],
+  [
+    "conditional-write/third",
+    saying("scenario.unknownMark", { name: "third", all: /start, read, .*/ }),
+  ],
+  ["conditional-write/packet.SNAP", saying("scenario.unknownMark", { name: "packet.SNAP" })],
   ["simple-lock-50-clients", "zablab-sim run lessons/scenarios/recipes/simple-lock-50-clients.txt"],
 ])("the address %s is rejected with a reason, and keeps the current run", async (address, why) => {
   const { runs } = lab;
   expect(await open(`#/scenario/${address}`)).toBeNull();
-  expect([lab.problem?.message, lab.runs]).toEqual([expect.stringContaining(why), runs]);
+  expect([lab.problem?.message, lab.runs]).toEqual([expect.stringMatching(why), runs]);
 });
 
-test.each(thinned(ENTRIES, 4))("the index finds $key in $scenario", async (entry) => {
+test.each(thinned(ENTRIES, 10))("the index finds $key in $scenario", async (entry) => {
   const opened = await open(addressOf(entry));
   expect(opened?.entry, lab.problem?.message).toBe(entry);
   lab.player.configure({ heartbeats: opened?.quiet === true });

@@ -14,6 +14,8 @@ import { hostName } from "../../src/stage/ensemble/accessible-names";
 import { votersLine } from "../../src/stage/ensemble/counts";
 import { logsTable } from "../../src/stage/logs/align-by-zxid";
 import { describeBlankRows, describeEnd } from "../../src/stage/logs/labels";
+import { t } from "../../src/i18n/t.svelte";
+import { saying } from "../support/wording";
 
 const server = (id: number, process: ServerStatus["process"]): ServerStatus => ({
   id,
@@ -99,7 +101,7 @@ test("the picture of a status shows a bounded number of clients, and the selecte
   expect(picture.clients).toHaveLength(CLIENTS_SHOWN + 1);
   expect(picture.clients.at(-1)?.session).toBe(SESSIONS.at(-1));
   expect(hostName("s1", picture, null)).toMatch(/LEADING, epoch 2.*2:26/);
-  expect(hostName("s2", picture, null)).toContain("paused");
+  expect(hostName("s2", picture, null)).toContain(t("stage.flag.paused"));
   expect(hostName("s3", picture, null)).toContain("DOWN");
 });
 
@@ -112,7 +114,10 @@ test("a status calls no side of a partition a quorum, and neither does it deny o
   const picture = statusPicture({ ...STATUS, servers, blocked }, new Map(), null);
   for (const side of [["s1"], ["s2", "s3"]]) {
     const { text, isEnough } = votersLine(side, picture, true, 13);
-    expect([text.includes("quorum"), isEnough]).toEqual([false, null]);
+    expect([
+      saying(/^stage\.count\.(enough|tooFew|needs|needsAtLeast)$/).test(text),
+      isEnough,
+    ]).toEqual([false, null]);
   }
 });
 
@@ -142,7 +147,7 @@ function logsOf(servers: ServerStatus[]) {
 test("the logs of a status show what the running servers have reported", () => {
   const { table, band } = logsOf(STATUS.servers);
   expect(band).toContain("tile 2:26 applied");
-  expect(band).not.toContain("empty log");
+  expect(band).not.toContain(t("stage.log.empty"));
   expect(table.rows.map(({ base }) => base?.kind)).toEqual(["earlier", undefined, undefined]);
 });
 
@@ -153,14 +158,14 @@ test.each([
   ["is starting", { ...server(1, "running"), state: null }],
 ])("the log of a server that %s is unknown", (_, status) => {
   const { table, band } = logsOf([status]);
-  expect(band).toContain("log unknown");
-  expect(describeBlankRows(table)).toBe("S1: log unknown");
+  expect(band).toContain(t("stage.log.unknown"));
+  expect(describeBlankRows(table)).toBe(`S1: ${t("stage.log.unknown")}`);
 });
 
 test("a log that is all in a snapshot is not described as empty", () => {
   const { state, ...rest } = server(1, "running");
   const { table } = logsOf([{ ...rest, state: state && { ...state, recent: [] } }]);
-  expect(table.rows.map(describeEnd).join()).toMatch(/^S1: snapshot.*2:26$/);
+  expect(table.rows.map(describeEnd)).toEqual([`S1: ${t("logs.snapshot", { zxid: "2:26" })}`]);
 });
 
 test("at the present, only actions that real servers support are offered", () => {

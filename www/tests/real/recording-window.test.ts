@@ -4,13 +4,14 @@ import { crc32 } from "node:zlib";
 
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { setLanguage } from "../../src/i18n/t.svelte";
+import { setLanguage, t } from "../../src/i18n/t.svelte";
 import { actionLabel } from "../../src/lab/timeline/action-label";
 import { createRecordedLab, type RecordedLab } from "../../src/real/live/recording/recorded-lab";
 import { windowAround, WINDOW_STEPS } from "../../src/real/live/recording/long-recording-window";
 import { markerText } from "../../src/real/live/recording/wording";
 import { LONG } from "../support/part";
 import { detailsOf, realPort } from "../support/real";
+import { saying } from "../support/wording";
 
 const TIMEOUT_MS = 300_000;
 const SLOW = { ...LONG, timeout: TIMEOUT_MS };
@@ -65,8 +66,8 @@ test("a race opens at its two requests, with the session names of the report", a
   const label = (line: string) =>
     lab.stepPicture && actionLabel(detailsOf(line), null, lab.stepPicture);
   expect(["c2: disconnect", "partition c2 from 1"].map(label)).toEqual([
-    "disconnect B",
-    "block B–S1",
+    t("timeline.action.disconnect", { target: "B" }),
+    t("timeline.action.block", { target: "B–S1" }),
   ]);
 
   expect(await lab.backend.simulateFromHere()).toBe(true);
@@ -79,27 +80,21 @@ test("the messages of a race are named in the reader's language", async () => {
   const { markers } = (await open(new Blob([file]))).backend;
   await setLanguage("zh-CN");
   onTestFinished(() => setLanguage("en"));
-  expect(markers.map((marker) => markerText(marker))).toEqual([
-    "B的setData /flag被延迟到C的setData /flag之后",
-    "延迟B的setData /flag",
-    "竞态，先后顺序是：C的setData /flag → B的setData /flag",
-    "B的setData /flag到达",
-  ]);
-  for (const [kind, text, expected] of [
-    ["delay", "the reply to B's getData /a b", "延迟B的getData /a b响应"],
-    ["delay", "B's notification", "延迟发给B的通知"],
-    ["race", "A's delete /a on server 2", "竞态，先后顺序是：A的delete /a同步到S2"],
-    [
-      "mark",
-      "B's 2nd create /a is executed, but its reply is lost",
-      "B的第2次create /a已执行，但响应丢失",
-    ],
-    ["mark", "session B expires just before A's delete /a", "A的delete /a执行前，B的会话过期"],
-    ["mark", "server 2 catches up", "S2追上Leader"],
-    ["mark", "Bob's order arrives", "Bob's order arrives"],
-  ] as const) {
-    expect(markers[0] && markerText({ ...markers[0], kind, text })).toBe(expected);
-  }
+  expect(markers.map((marker) => markerText(marker))).toMatchSnapshot("of the recording");
+
+  const others = [
+    ["delay", "the reply to B's getData /a b"],
+    ["delay", "B's notification"],
+    ["race", "A's delete /a on server 2"],
+    ["mark", "B's 2nd create /a is executed, but its reply is lost"],
+    ["mark", "session B expires just before A's delete /a"],
+    ["mark", "server 2 catches up"],
+    ["mark", "Bob's order arrives"],
+  ] as const;
+  const first = markers[0] ?? expect.unreachable();
+  expect(
+    others.map(([kind, text]) => `${text} => ${markerText({ ...first, kind, text })}`),
+  ).toMatchSnapshot("from English texts");
 });
 
 test("a marker is worded from its data, whatever its English text is", async () => {
@@ -112,7 +107,9 @@ test("a marker is worded from its data, whatever its English text is", async () 
   const worded = (kind: string): string =>
     markerText({ ...place, kind: "mark", text, phrase: { ...empty, kind, message } });
 
-  expect(worded("loseReply")).toBe("第2次create /a arrives已执行，但响应丢失");
+  expect(worded("loseReply")).toMatch(
+    saying("recording.phrase.loseReply", { message: /.*2.*create \/a arrives/ }),
+  );
   expect([worded("text"), worded("later-kind")]).toEqual([text, text]);
 });
 

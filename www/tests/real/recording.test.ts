@@ -7,9 +7,11 @@ import { captionOf } from "../../src/i18n/caption";
 import { lastElection, lastWrite } from "../../src/real/live/recording/last-write-and-election";
 import { createRecordedLab, type RecordedLab } from "../../src/real/live/recording/recorded-lab";
 import { ageText, stopText } from "../../src/real/live/recording/wording";
+import { t } from "../../src/i18n/t.svelte";
 import { drawFrames, stubFrames } from "../support/animation-frames";
 import { realPort } from "../support/real";
 import { openTab } from "../support/tabs";
+import { inOrder, said, saying } from "../support/wording";
 
 const fixture = async (name: string): Promise<Uint8Array<ArrayBuffer>> =>
   new Uint8Array(
@@ -140,7 +142,9 @@ describe("a live recording", () => {
     lab.player.configure({ reducedMotion: true });
     const record = lab.recording?.record;
     lab.player.playFrom((record && lastWrite(record)) ?? 0);
-    expect(caption(lab)).toMatch(/^A calls (create|setData) \//);
+    expect(caption(lab)).toMatch(
+      saying("step.client.asks", { host: "A", op: new RegExp(`(${t("op.1")}|${t("op.5")}) /.*`) }),
+    );
     lab.player.playFrom(lastElection(lab.phases) ?? 0);
     expect([lab.backend.mode, lab.picture?.ensemble?.phase]).toEqual(["file", "leader-lost"]);
   });
@@ -157,7 +161,9 @@ describe("a live recording", () => {
       if (lab.picture?.beat) captions.add(caption(lab));
       await new Promise(setImmediate);
     }
-    expect([...captions].join("\n")).toMatch(/sends its vote\.$[^]*wins the election/m);
+    expect([...captions].join("\n")).toMatch(
+      inOrder(saying("travel.vote"), /(?<=\.)\n/, saying("step.phase.win")),
+    );
   });
 
   test("returns to its branch after a reload, without storing recorded data", async () => {
@@ -268,13 +274,13 @@ describe("a saved recording", () => {
     const { lab } = await fromFile(failover);
     expect([lab.backend.mode, caption(lab)]).toEqual([
       "file",
-      expect.stringMatching(/^S3 crashes/),
+      said("step.crashed", { host: "S3" }),
     ]);
   });
 
   test("without a fault opens at its last result, and plays from its start", async () => {
     const { lab } = await fromFile(bytes);
-    expect(caption(lab)).toMatch(/^A reads/);
+    expect(caption(lab)).toMatch(saying("step.client.value", { host: "A" }));
     expect(lab.picture?.clients.map(({ state }) => state)).toEqual(["Connected"]);
     lab.player.toEnd();
     lab.player.toggle();
@@ -298,8 +304,8 @@ describe("a saved recording", () => {
   test("that is cut off or of another version is explained", async () => {
     const newer = bytes.slice().fill("9".charCodeAt(0), 4, 6);
     for (const [content, text] of [
-      [bytes.subarray(0, 20), "damaged or incomplete"],
-      [newer, "a different version"],
+      [bytes.subarray(0, 20), t("recording.stop.unreadable")],
+      [newer, t("recording.stop.version")],
     ] as const) {
       const { lab, opened } = await fromFile(content);
       expect([opened, lab.backend.stop && stopText(lab.backend.stop)]).toEqual([

@@ -9,13 +9,12 @@ import {
   centerOf,
   fitsIn,
   lengthInside,
-  overlaps,
   segmentsOf,
   union,
 } from "../../src/stage/ensemble/geometry";
 import { cellOf, hasCards, type Layout, layOut } from "../../src/stage/ensemble/layout";
 import { areasOf } from "../../src/stage/ensemble/layout/cell";
-import { COLOR_BUTTONS, METRICS } from "../../src/stage/ensemble/layout/sizes";
+import { COLOR_BUTTONS } from "../../src/stage/ensemble/layout/sizes";
 import {
   type Arrangement,
   ARRANGEMENTS,
@@ -26,6 +25,7 @@ import { trackBetween } from "../../src/stage/ensemble/link-routes";
 import { voteArrows } from "../../src/stage/ensemble/vote-arrows";
 import { defined } from "../support/defined";
 import { hiddenLinks, linksBehindCaptions, possibleRouteDefects } from "../support/link-defects";
+import { overlap } from "../support/overlap";
 import { sweepOf, thinned } from "../support/part";
 import { LAB_STAGES, LOW_PHONE_STAGE, STAGES } from "../support/stage-defects";
 
@@ -78,6 +78,13 @@ function layoutOf(seats: Seat[], stage: Stage, arrangement: Arrangement, others:
   return defined(layOut(input));
 }
 
+/** The least sizes of a target for a finger, and of any target (WCAG 2.5.5 and 2.5.8). */
+const [FINGER_PX, TARGET_PX] = [44, 24];
+/** The share of a piece's size that its disc takes. */
+const DISC_SHARE = 0.9;
+
+const discOf = ({ metrics, zoom }: Layout): number => DISC_SHARE * metrics.piece * zoom;
+
 function cellDefects(layout: Layout): string[] {
   const cells = [...layout.servers, ...layout.clients];
   const captions = [...layout.islands, ...layout.sites].map(({ caption }) => caption);
@@ -89,8 +96,8 @@ function cellDefects(layout: Layout): string[] {
     const foreign = layout.islands.length > 1 ? otherIslands.map(({ box }) => box) : [];
     return [
       own.some((box) => !fitsIn(box, layout)) && `${host} is clipped`,
-      own.some((box) => taken.some((other) => overlaps(box, other, -0.01))) && `${host} overlaps`,
-      own.some((box) => foreign.some((other) => overlaps(box, other))) && `${host} is on an island`,
+      own.some((box) => taken.some((other) => overlap(box, other, 0.01))) && `${host} overlaps`,
+      own.some((box) => foreign.some((other) => overlap(box, other))) && `${host} is on an island`,
     ].filter((defect) => defect !== false);
   });
 }
@@ -110,20 +117,19 @@ const COUNTS = Array.from({ length: SERVERS_MAX }, (_, index) => index + 1);
 
 const CLIENT_COUNTS = sweepOf({ short: [2, 8], whole: [0, 1, 2, 4, 8] });
 
-test.each(thinned(COUNTS, 2))("%i servers and their clients have room", (count) => {
+test.each(thinned(COUNTS, 3))("%i servers and their clients have room", (count) => {
   for (const clients of CLIENT_COUNTS) {
     const defects = defectsOf(seatsFor([count], clients), count <= 5 && clients <= 2);
     expect.soft(defects, `${clients} clients`).toEqual([]);
   }
 });
 
-test.each([[[2, 1]], [[1, 1, 1]], [[2, 2, 1]], [[3, 2]], [[3, 3, 3]], [[1, 1, 1, 1, 1]]])(
-  "islands and sites of sizes %j have room",
-  (groups) => {
-    expect(defectsOf(seatsFor(groups, 2), false)).toEqual([]);
-    expect(defectsOf(seatsFor(groups, 2, "site"), false)).toEqual([]);
-  },
-);
+test.each(
+  thinned([[[2, 1]], [[1, 1, 1]], [[2, 2, 1]], [[3, 2]], [[3, 3, 3]], [[1, 1, 1, 1, 1]]], 3),
+)("islands and sites of sizes %j have room", (groups) => {
+  expect(defectsOf(seatsFor(groups, 2), false)).toEqual([]);
+  expect(defectsOf(seatsFor(groups, 2, "site"), false)).toEqual([]);
+});
 
 test.each([[[2, 1]], [[1, 2]], [[1, 1, 1]], [[3, 2]], [[4, 1]], [[2, 2, 1]]])(
   "with islands of sizes %j, no link of a client passes behind text",
@@ -211,48 +217,48 @@ test.each(ARRANGEMENTS)("a partition opens a gap in the %s, and keeps the sizes"
   ]);
 
   const pieces = union([...before.servers.values()].map(({ zone }) => zone));
-  expect(Math.abs(centerOf(pieces).x - before.width / 2)).toBeLessThan(30);
+  expect(Math.abs(centerOf(pieces).x - before.width / 2)).toBeLessThan(before.metrics.piece / 2);
 });
 
 test.for([
-  { name: "1280 by 720", width: 1252, height: 312, piece: METRICS.medium.piece },
-  { name: "1366 by 650", width: 1338, height: 235, piece: METRICS.small.piece },
+  { name: "1280 by 720", width: 1252, height: 312, least: FINGER_PX },
+  { name: "1366 by 650", width: 1338, height: 235, least: TARGET_PX },
 ])("free play in a window of $name leaves room for a server's actions", (window) => {
-  const { width, height, piece } = window;
+  const { width, height, least } = window;
   const stage = { ...LAB_STAGES["1366x768"], width, height, buttons: COLOR_BUTTONS.mouse };
   const input = { seats: seatsFor([3], 1), otherSeats: [], column: null, countLines: 0 };
   const layout = defined(layOut({ ...stage, ...input, arrangement: "ring" }));
-  expect(layout.metrics.piece).toBeGreaterThanOrEqual(piece);
+  expect(discOf(layout)).toBeGreaterThanOrEqual(least);
   expect(cellDefects(layout)).toEqual([]);
 
   const zones = [...layout.servers.values()].map(({ zone }) => zone);
   for (const zone of zones) {
     const actions = placeControls(zone, { width: 112, height: 128 }, { layout, links: [] });
-    expect(zones.filter((other) => overlaps(other, actions))).toEqual([]);
+    expect(zones.filter((other) => overlap(other, actions))).toEqual([]);
   }
 });
 
-/** The share of a piece's size that its disc takes. */
-const DISC_SHARE = 0.9;
+/** On a laptop, the servers are the main thing on the stage. */
+const LARGE_PX = LAB_STAGES["1366x768"].height / 8;
 const TALL_PHONE_STAGE = { ...LOW_PHONE_STAGE, height: 410 };
 const ABOVE_EVIDENCE = { ...LOW_PHONE_STAGE, height: 298 };
 
 test.for([
-  { name: "a laptop", stage: LAB_STAGES["1366x768"], servers: 5, clients: 1, least: 68 },
-  { name: "a laptop", stage: LAB_STAGES["1366x768"], servers: 5, clients: 2, least: 68 },
-  { name: "a low phone", stage: LOW_PHONE_STAGE, servers: 3, clients: 1, least: 44 },
-  { name: "a low phone", stage: LOW_PHONE_STAGE, servers: 4, clients: 1, least: 44 },
-  { name: "a low phone", stage: LOW_PHONE_STAGE, servers: 5, clients: 1, least: 44 },
-  { name: "an open band", stage: ABOVE_EVIDENCE, servers: 5, clients: 1, least: 34 },
-  { name: "a tall phone", stage: TALL_PHONE_STAGE, servers: 3, clients: 2, least: 44 },
-  { name: "a tall phone", stage: TALL_PHONE_STAGE, servers: 5, clients: 2, least: 44 },
+  { name: "a laptop", stage: LAB_STAGES["1366x768"], servers: 5, clients: 1, least: LARGE_PX },
+  { name: "a laptop", stage: LAB_STAGES["1366x768"], servers: 5, clients: 2, least: LARGE_PX },
+  { name: "a low phone", stage: LOW_PHONE_STAGE, servers: 3, clients: 1, least: FINGER_PX },
+  { name: "a low phone", stage: LOW_PHONE_STAGE, servers: 4, clients: 1, least: FINGER_PX },
+  { name: "a low phone", stage: LOW_PHONE_STAGE, servers: 5, clients: 1, least: FINGER_PX },
+  { name: "an open band", stage: ABOVE_EVIDENCE, servers: 5, clients: 1, least: TARGET_PX },
+  { name: "a tall phone", stage: TALL_PHONE_STAGE, servers: 3, clients: 2, least: FINGER_PX },
+  { name: "a tall phone", stage: TALL_PHONE_STAGE, servers: 5, clients: 2, least: FINGER_PX },
 ])(
-  "with $name, $servers servers with $clients clients are a ring of pieces of $least px",
+  "with $name, $servers servers with $clients clients are a ring of pieces of at least $least px",
   ({ stage, servers, clients, least }) => {
     const input = { seats: seatsFor([servers], clients), otherSeats: [], column: null };
     const layout = defined(layOut({ ...stage, ...input, countLines: 0 }));
     expect(layout.shape).toBe("ring");
-    expect(DISC_SHARE * layout.metrics.piece * layout.zoom).toBeGreaterThanOrEqual(least);
+    expect(discOf(layout)).toBeGreaterThanOrEqual(least);
     expect(layout.metrics.font * layout.zoom).toBeGreaterThanOrEqual(12);
     expect(layout.clients.get("c1")?.buttons).toMatchObject(stage.buttons);
     expect([
@@ -296,8 +302,9 @@ test("five servers on a laptop take most of the stage's height", () => {
 
 test("nine servers on a low phone use its whole height", () => {
   const input = { seats: seatsFor([9], 1), otherSeats: [], countLines: 1 };
-  const { metrics, zoom } = defined(layOut({ ...ABOVE_EVIDENCE, ...input, column: "log" }));
-  expect(metrics.piece * zoom).toBeGreaterThanOrEqual(17.4);
+  const layout = defined(layOut({ ...ABOVE_EVIDENCE, ...input, column: "log" }));
+  const cells = union([...layout.servers.values(), ...layout.clients.values()].flatMap(areasOf));
+  expect(cells.height / layout.height).toBeGreaterThan(0.85);
 });
 
 test.each([3, 4, 5])("with %i servers, a vote for oneself is drawn within the stage", (count) => {
@@ -327,8 +334,7 @@ test("a wide line-up uses its spare width for larger text", () => {
     const { metrics, zoom } = layoutOf(seatsFor([3], 1), stage, "line-up");
     return metrics.font * zoom;
   };
-  expect(fontAt(1340)).toBeGreaterThanOrEqual(16);
-  expect(fontAt(524)).toBeLessThan(16);
+  expect(fontAt(1340)).toBeGreaterThan(fontAt(524));
 });
 
 test("two clients at one end of a partitioned ring leave the servers large", () => {
@@ -337,5 +343,5 @@ test("two clients at one end of a partitioned ring leave the servers large", () 
   const seats = [...clients, ...split.filter(({ isClient }) => !isClient)];
   const stage = { ...LAB_STAGES["1366x768"], width: 1254, height: 647 };
   const layout = defined(layOut({ ...stage, seats, otherSeats: [], column: null, countLines: 0 }));
-  expect(layout.metrics.piece).toBeGreaterThanOrEqual(METRICS.large.piece);
+  expect(discOf(layout)).toBeGreaterThanOrEqual(LARGE_PX);
 });

@@ -20,8 +20,9 @@ import { NO_SUBJECT } from "../../src/stage/subject";
 import type { Tree } from "../../src/engine/model/record/data-history";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
-import { overlaps } from "../../src/stage/ensemble/geometry";
+import { overlappingPairs } from "../support/overlap";
 import { realPort } from "../support/real";
+import { saying } from "../support/wording";
 
 const DESKTOP = { width: 1060, height: 560 };
 const PHONE = { width: 344, height: 440 };
@@ -59,13 +60,7 @@ function expectNoOverlap(scene: Scene, room: { width: number }): void {
     ...scene.owners.map(({ status }) => status),
   ];
   expect(scene.width).toBeLessThanOrEqual(room.width);
-  const overlapping = boxes.flatMap((a, index) =>
-    boxes
-      .slice(index + 1)
-      .filter((b) => overlaps(a, b))
-      .map((b) => [a, b]),
-  );
-  expect(overlapping).toEqual([]);
+  expect(overlappingPairs(boxes.map((box) => ({ box })))).toEqual([]);
   expect(boxes.filter(({ x, width }) => x < 0 || x + width > scene.width + 1)).toEqual([]);
 }
 
@@ -165,7 +160,7 @@ test("writes through a client, reports errors, and compares the replicas", async
   );
   expect(await send("c1", { op: "delete", path: "/a b" })).toBe("NOTEMPTY");
   await writer.send("c1", { op: "set", path: "/a b", data: "x".repeat(1000) });
-  expect(writer.error).toContain("too long");
+  expect(writer.error).toMatch(saying("data.error.tooLong"));
 
   const znode = new TreeSource(lab).tree.get("/a b/e-0000000000");
   expect(znode).toMatchObject({ data: create.data, kind: "ephemeral", owner: "c1" });

@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { beforeAll, describe, expect, test } from "vitest";
 
 import { axisLabels } from "../../src/stage/diagram/axis";
-import { type Extent, isNear, isWithin, overlaps } from "../../src/stage/diagram/box";
+import { type Box, type Extent, isNear, isWithin } from "../../src/stage/diagram/box";
 import { cutLabel, cutNames, enclosures } from "../../src/stage/diagram/partition-shapes";
 import { reservedTime, scaleToFit, startOfWindow } from "../../src/stage/diagram/fit";
 import { type Label, LANE_CLEARANCE, placeLabels } from "../../src/stage/diagram/label-placement";
@@ -26,11 +26,14 @@ import { DEFAULT_SCALES, Zoom } from "../../src/stage/diagram/zoom.svelte";
 import { diagramRanges } from "../../src/lab/export/diagram-ranges";
 import { groupCuts } from "../../src/engine/model/record/partition-periods";
 import type { Lab } from "../../src/engine/model/lab.svelte";
+import { t } from "../../src/i18n/t.svelte";
 import { defined } from "../support/defined";
+import { overlap } from "../support/overlap";
 import { recordOf } from "../support/step-pictures";
 import { thinned } from "../support/part";
 import { playedFrames } from "../support/real";
 import { labAfter, SERVING } from "../support/scripted";
+import { saying } from "../support/wording";
 
 /** The room for the lanes in layout units, at each window size and in the comparison. */
 const ROOMS = [
@@ -85,6 +88,13 @@ const textOf = ({ marks }: Piece): string =>
 const textsOf = ({ labels }: Drawn): string[] =>
   labels.toSorted((a, b) => a.note.anchor.x - b.note.anchor.x).map(({ piece }) => textOf(piece));
 
+const sized = ({ left, right, top, bottom }: Box) => ({
+  x: left,
+  y: top,
+  width: right - left,
+  height: bottom - top,
+});
+
 function defectsOf({ plot, labels, layout, view }: Drawn): string[] {
   return labels.flatMap(({ note: { kind, anchor }, box, piece }, index) => {
     const distanceTo = (y: number): number => Math.max(box.top - y, y - box.bottom);
@@ -93,8 +103,10 @@ function defectsOf({ plot, labels, layout, view }: Drawn): string[] {
       "overlaps a lane": [...layout.lanes.values()].some((y) => distanceTo(y) < LANE_CLEARANCE),
       "is away from its lane": kind !== "decision" && distanceTo(anchor.y) > LANE_CLEARANCE,
       "is away from its step": !isNear(box, { left: anchor.x, right: anchor.x }, 9),
-      "covers a label": labels.slice(0, index).some((other) => overlaps(box, other.box)),
-      "covers an icon": plot.milestones.some((icon) => overlaps(box, icon.box)),
+      "covers a label": labels
+        .slice(0, index)
+        .some((other) => overlap(sized(box), sized(other.box))),
+      "covers an icon": plot.milestones.some((icon) => overlap(sized(box), sized(icon.box))),
     };
     return Object.entries(checks).flatMap(([defect, found]) =>
       found ? `${textOf(piece)} ${defect}` : [],
@@ -186,8 +198,12 @@ test("a resynchronization shows what is sent and what is discarded", async () =>
 test("a split brain shows the proposal that never gets a quorum", async () => {
   const record = await recordOfScenario("availability/split-brain");
   const drawn = draw(record, layoutLanes(hostsOf(record), 416), wholeRun(record, 1160));
-  expect(textsOf(drawn)).toContain("PROPOSAL 1:4 / 2 ACKs, needs 3");
-  expect(textsOf(drawn)).toEqual(expect.arrayContaining(["S5 is elected", "S3 is elected"]));
+  const tally = t("diagram.tally.acks", { count: 2 });
+  expect(textsOf(drawn)).toContain(
+    `PROPOSAL 1:4 / ${t("diagram.tally.needs", { tally, need: 3 })}`,
+  );
+  for (const subject of ["S5", "S3"])
+    expect(textsOf(drawn)).toContain(t("diagram.decision.elected", { subject }));
 });
 
 test("a window of a long run has the facts of the whole run, in any order of visits", async () => {
@@ -233,33 +249,20 @@ describe("competing Paxos proposals", () => {
   test("read like the figure in a textbook", () => {
     const names = hostsOf(record).map((host) => record.server(sidOf(host) ?? 0, 0)?.paxos?.name);
     expect(names).toEqual(["P1", "A1", "A2", "A3", "P2"]);
-    expect(textsOf(draw(record, layout, wholeRun(record, 1280)))).toEqual([
-      "PREPARE 1·P2 / 2 promises",
-      "PREPARE 2·P1 / 2 promises",
-      "ACCEPT 1·P2 “v1” / 1 accepts, needs 2",
-      "refuses: promised 2·P1",
-      "1·P2: v1",
-      "ACCEPT 2·P1 “v2” / 2 accept",
-      "2·P1: v2",
-      "“v2” is chosen: 2 of 3",
-      "2·P1: v2",
-      "PREPARE 3·P2 / 2 promises",
-      "reports 1·P2 “v1”",
-      "reports 2·P1 “v2”",
-      "ACCEPT 3·P2 “v2” / 2 accept",
-      "3·P2: v2",
-      "3·P2: v2",
-    ]);
+    expect(textsOf(draw(record, layout, wholeRun(record, 1280)))).toMatchSnapshot();
   });
 
   test("count an answer only from the step that delivers it", () => {
     const { notes } = draw(record, layout, wholeRun(record, 1280));
     const versions = notes.filter(({ key }) => key === notes[0]?.key);
     const promises = record.lives.filter(({ flight }) => flight.kind === "PROMISE").slice(0, 2);
+    const promised = (count: number): string => t("diagram.tally.PROMISE", { count });
+    const lacking = (count: number): string =>
+      t("diagram.tally.needs", { tally: promised(count), need: 2 });
     expect(versions.map(({ position, forms }) => [position, textOf(defined(forms[0]))])).toEqual([
-      [record.lives[0]?.sent, "PREPARE 1·P2 / 0 promises, needs 2"],
-      [promises[0]?.end, "PREPARE 1·P2 / 1 promise, needs 2"],
-      [promises[1]?.end, "PREPARE 1·P2 / 2 promises"],
+      [record.lives[0]?.sent, `PREPARE 1·P2 / ${lacking(0)}`],
+      [promises[0]?.end, `PREPARE 1·P2 / ${lacking(1)}`],
+      [promises[1]?.end, `PREPARE 1·P2 / ${promised(2)}`],
     ]);
   });
 
@@ -308,27 +311,16 @@ describe("an image of the diagram", () => {
 
   test("can show the last write, from the request to the reply", async () => {
     const lab = await labAfter(...WRITE, "run for 100ms", 'c1: set /a "y"', "run for 100ms");
-    expect(texts(lab)).toEqual([
-      "setData /a",
-      "REQUEST",
-      "PROPOSAL 1:3 / 2 ACKs: S1, S3",
-      ...["1:3", "1:3", "1:3"],
-      "1:3 is committed: 2 of 3",
-      "COMMIT 1:3",
-      "Reply OK",
-    ]);
-    expect(diagramRanges(lab).options.map(({ label }) => label.replace(/ \(.*/, ""))).toEqual([
-      "From “C1 setData /a”",
-      "From “C1 create /a”",
-      "From “C1 connect”",
-      "From the start of the run to this step",
-    ]);
+    expect(texts(lab)).toMatchSnapshot("labels");
+    expect(diagramRanges(lab).options.map(({ label }) => label)).toMatchSnapshot("ranges");
   });
 
   test("begins at the author's first action, and fits a slide", async () => {
     const lab = await labAfter(...WRITE, "run for 200ms", "crash 3", "run for 60s");
     const { options, preferred } = diagramRanges(lab);
-    expect(options.find(({ value }) => value === preferred)?.label).toMatch(/^From “C1 create/);
+    expect(options.find(({ value }) => value === preferred)?.label).toMatch(
+      saying("diagram.range.from", { event: `C1 ${t("op.1")} /a` }),
+    );
 
     const { record } = defined(lab.recording);
     expect(figureLayout(hostsOf(record), 0, lab.displayNow).width).toBeLessThanOrEqual(1200);
@@ -360,7 +352,7 @@ describe("blocked links", () => {
     expect(plot.cuts).toMatchObject([{ left: 0, right: 240, links: [] }]);
     const [period] = plot.cuts;
     const label = cutLabel(cutNames(defined(period), nameOf), defined(period), view);
-    expect(label?.text).toBe("Partition: S1, S2, S5 | S3, S4");
+    expect(label?.text).toBe(t("diagram.cut.partition", { sides: "S1, S2, S5 | S3, S4" }));
     const enclosed = [...layout.lanes].filter(([, y]) =>
       enclosures(defined(period), layout).some(({ top, bottom }) => top < y && y < bottom),
     );
@@ -370,10 +362,13 @@ describe("blocked links", () => {
   });
 
   test.each([
-    ["s1>s3 s3>s1", "Blocked: S1–S3"],
-    ["s2>c1", "Blocked: S2→C1"],
-    ["s1>s2 s1>s3", "Blocked: S1→S2, S1→S3"],
-    ["s1>s2 s2>s1 s1>s3 s3>s1 s2>s3", "Partition: S2, S3 | S1 · Blocked: S2→S3"],
+    ["s1>s3 s3>s1", t("diagram.cut.links", { links: "S1–S3" })],
+    ["s2>c1", t("diagram.cut.links", { links: "S2→C1" })],
+    ["s1>s2 s1>s3", t("diagram.cut.links", { links: "S1→S2, S1→S3" })],
+    [
+      "s1>s2 s2>s1 s1>s3 s3>s1 s2>s3",
+      `${t("diagram.cut.partition", { sides: "S2, S3 | S1" })} · ${t("diagram.cut.links", { links: "S2→S3" })}`,
+    ],
   ])("are a partition only if no link joins the sides: %s", (text, name) => {
     const directions = text
       .split(" ")

@@ -8,6 +8,7 @@ import { densityOf } from "../../src/engine/model/diagram/diagram-density";
 import { eventsOf } from "../../src/engine/model/diagram/diagram-events";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { actionsOf, DEFAULT, scriptOf } from "../../src/engine/model/setups/presets";
+import { t } from "../../src/i18n/t.svelte";
 import { realPort } from "../support/real";
 
 /** The default run, up to its first commit. */
@@ -37,7 +38,7 @@ test("lists every message once, in order, with its result", () => {
   expect(rows).toContainEqual({
     time: "1.096 s",
     host: "S3",
-    event: "sends PROPOSAL 1:1 to S1",
+    event: t("diagram.table.sends", { message: "PROPOSAL 1:1", to: "S1" }),
     result: expect.stringMatching(/^1\.106 s: S1 .*1:1/),
   });
   expect(rows.filter(({ event }) => event === "")).toEqual([]);

@@ -10,6 +10,7 @@ import { sceneTileFinder } from "../../src/stage/ensemble/tile-finder";
 import { logsTable } from "../../src/stage/logs/align-by-zxid";
 import { drawMotion } from "../../src/stage/logs/entry-animation";
 import { layoutLogs } from "../../src/stage/logs/layout";
+import { t } from "../../src/i18n/t.svelte";
 import { defined } from "../support/defined";
 import { stepPictureAt, playFrames, recordOf } from "../support/step-pictures";
 import { STAGES, textsOf } from "../support/stage-defects";
@@ -63,7 +64,9 @@ test("a watch fires at its client, from when the notification is sent until it a
   const pictures = await picturesOf(await scenario("recipes/two-lock-holders"));
   const firing = pictures.flatMap((picture) =>
     defined(buildScene(picture, STAGE))
-      .hosts.filter(({ marks }) => textsOf(marks).some(({ text }) => text === "watch fires"))
+      .hosts.filter(({ marks }) =>
+        textsOf(marks).some(({ text }) => text === t("stage.client.watchFires")),
+      )
       .map(({ key }) => `${key} ${picture.frame.position}`),
   );
   const arrival = defined(pictures.find(({ frame }) => frame.fired_watches?.length)).frame.position;

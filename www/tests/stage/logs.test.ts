@@ -15,6 +15,8 @@ import { NO_FOCUS } from "../support/no-focus";
 import { defined } from "../support/defined";
 import type { FlightNow } from "../../src/engine/model/picture/picture";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
+import { t } from "../../src/i18n/t.svelte";
+import { thinned } from "../support/part";
 import { played, type Played, playedFile } from "../support/played";
 
 const ROOM = { width: 1000, height: 500 };
@@ -38,30 +40,17 @@ function historyOf(run: Played, sid: number): string[] {
 }
 
 test("TRUNC removes an entry, and the entries of the DIFF stay in memory until NEWLEADER", async () => {
-  expect(historyOf(await playedFile("scenarios/sync/sync-trunc-diff"), 3)).toMatchInlineSnapshot(`
-    [
-      "5:1 stored, 5:2 stored, 5:3 stored",
-      "5:1 disk, 5:2 disk, 5:3 disk",
-      "pin 5:3, 5:1 disk, 5:2 disk, 5:3 disk",
-      "pin 5:3, trunc.other, 5:1 disk, 5:2 disk, 5:3 disk",
-      "pin 5:3, trunc.other, 5:2 disk, 5:3 disk, 6:1 memory",
-      "pin 5:3, trunc.other, 5:3 disk, 6:1 memory, 6:2 memory",
-      "pin 5:3, trunc.other, 5:3 memory, 6:1 memory, 6:2 memory",
-      "pin 5:3, trunc.other, 5:3 truncated, 6:1 memory, 6:2 memory",
-      "pin 5:3, trunc.other, 5:3 truncated, 6:1 disk, 6:2 disk",
-      "pin 5:3, trunc.other, 5:3 truncated, 6:1 applied, 6:2 applied",
-    ]
-  `);
+  expect(historyOf(await playedFile("scenarios/sync/sync-trunc-diff"), 3)).toMatchSnapshot();
 });
 
 test("the key explains the pins and the states on screen, and nothing else", async () => {
   const run = await playedFile("scenarios/sync/sync-trunc-diff");
   const keys = run.pictures.map((one) => legendOf(logsTable(one)).map(({ text }) => text));
   const firstWith = (text: string): number => keys.findIndex((key) => key.includes(text));
-  expect(firstWith("last entry, as reported")).toBeGreaterThan(0);
-  expect(firstWith("the leader lacks it")).toBeGreaterThan(firstWith("last entry, as reported"));
-  expect(keys[0]).not.toContain("in memory");
-  expect(keys.at(-1)).not.toContain("on disk, server down");
+  expect(firstWith(t("logs.pin.reported"))).toBeGreaterThan(0);
+  expect(firstWith(t("logs.pin.other"))).toBeGreaterThan(firstWith(t("logs.pin.reported")));
+  expect(keys[0]).not.toContain(t("stage.key.memory"));
+  expect(keys.at(-1)).not.toContain(t("stage.key.stored"));
 });
 
 test("a snapshot does not cover the folded entries after it", async () => {
@@ -80,16 +69,7 @@ test("a snapshot does not cover the folded entries after it", async () => {
 
 test("SNAP replaces a log, which is never drawn as empty", async () => {
   const history = historyOf(await playedFile("scenarios/sync/sync-snap"), 2);
-  expect(history.slice(0, 6)).toMatchInlineSnapshot(`
-    [
-      "5:8 stored, 5:9 stored, 5:10 stored",
-      "5:8 disk, 5:9 disk, 5:10 disk",
-      "pin 5:10, 5:8 disk, 5:9 disk, 5:10 disk",
-      "pin 5:10, snap.old, 5:8 disk, 5:9 disk, 5:10 disk",
-      "pin 5:10, snap.old, received 6:0",
-      "pin 5:10, snap.old, snapshot 6:0",
-    ]
-  `);
+  expect(history.slice(0, 6)).toMatchSnapshot();
 });
 
 test("SNAP strikes out an entry that the leader lacks, and the snapshot does not cover it", async () => {
@@ -250,7 +230,7 @@ run until all(s in all: serving(s)) within 20s
   });
 });
 
-test.each([1, 3, 9])(
+test.each(thinned([1, 3, 9], 2))(
   "with %i servers, the columns fit, the pins are unfolded, and the rows stay",
   async (count) => {
     const run = await played(`${SCRIPT_HEADER}

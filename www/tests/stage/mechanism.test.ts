@@ -13,11 +13,13 @@ import { isGroup } from "../../src/stage/pieces/marks";
 import { writtenValue } from "../../src/stage/pieces/plain-message";
 import { buildScene } from "../../src/stage/ensemble/scene";
 import { ownPicture } from "../../src/stage/ensemble/see-as-host";
+import { t } from "../../src/i18n/t.svelte";
 import { stepPictureAt, recordOf } from "../support/step-pictures";
 import { playedFrames } from "../support/real";
 import { labAfter, pictureOf } from "../support/scripted";
 import { STAGES, textsOf } from "../support/stage-defects";
-import { Dice } from "../support/wander";
+import { randomScript } from "../support/wander";
+import { inOrder, saying } from "../support/wording";
 
 const STAGE = STAGES["1280x720"];
 const STARTED = ["start all", "run for 1s", "c1: connect 3", "run for 1s"];
@@ -89,44 +91,29 @@ describe("knowledge", () => {
         .join(" "),
     );
     expect(scene?.hosts.map(({ key }) => key)).toEqual(["s1", "s2", "s3"]);
-    expect(texts?.[1]).toMatch(/S2\? .*s ago voted for S3/);
-    expect(texts?.[2]).toMatch(/3\.\d s ago PROPOSAL 1:3/);
+    expect(texts?.[1]).toMatch(
+      inOrder("S2? ", saying("stage.belief.age"), t("stage.belief.voted", { server: "S3" })),
+    );
+    expect(texts?.[2]).toMatch(
+      inOrder(saying("stage.belief.age", { time: /3\.\d s/ }), " PROPOSAL 1:3"),
+    );
     expect(scene?.partition).toBeNull();
   });
 });
 
 describe("deadlines", () => {
-  function randomScript(seed: number): string {
-    const dice = new Dice(seed);
-    const count = dice.one([3, 5]);
-    const server = () => 1 + dice.below(count);
-    const faults = [
-      () => `isolate ${server()}`,
-      () => `isolate ${count}`,
-      () => `partition ${count}->${1 + dice.below(count - 1)}`,
-      () => `crash ${server()} for 4s`,
-      () => `c1: create /a${dice.below(99)}`,
-      () => "heal",
-    ];
-    const lines = Array.from({ length: 5 }, () => [
-      dice.one(faults)(),
-      `run for ${5 + dice.below(9)}s`,
-    ]);
-    return [
-      SCRIPT_HEADER,
-      `given servers ${count}`,
-      "given jitter 20ms",
-      `given seed ${seed}`,
-      ...STARTED,
-      ...lines.flat(),
-      "",
-    ].join("\n");
-  }
+  /** Pauses and clock faults would move the deadlines. */
+  const RUNS = {
+    mode: "given jitter 20ms",
+    only: /^(isolate \d|partition \d->|crash|start|heal|c1: create)/,
+    actions: 5,
+    waits: [5_000, 9_000, 13_000],
+  };
 
   test("a timer ends a role exactly when its ring is empty, and no ring stays empty", async () => {
     const fired = new Set<string>();
     for (let seed = 1; seed <= 8; seed += 1) {
-      const frames = await playedFrames(randomScript(seed));
+      const frames = await playedFrames(randomScript(seed, RUNS));
       const record = recordOf(frames);
       for (const { position, at_us, step, servers } of frames.slice(1)) {
         const { deadlines, servers: before } = stepPictureAt(record, position - 1).picture;

@@ -4,13 +4,7 @@ import { expect, test } from "vitest";
 
 import type { FlightNow, Picture } from "../../src/engine/model/picture/picture";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
-import {
-  distance,
-  distanceToBox,
-  distanceToLine,
-  fitsIn,
-  overlaps,
-} from "../../src/stage/ensemble/geometry";
+import { distance, distanceToBox, distanceToLine, fitsIn } from "../../src/stage/ensemble/geometry";
 import { hitTest } from "../../src/stage/ensemble/hit-test";
 import type { Arrangement } from "../../src/stage/ensemble/layout/types";
 import type { Link } from "../../src/stage/ensemble/links";
@@ -24,6 +18,8 @@ import { journeyPlanner, planJourneys } from "../../src/stage/ensemble/moving-me
 import { buildScene } from "../../src/stage/ensemble/scene";
 import type { Scene } from "../../src/stage/ensemble/scene-items";
 import { defined } from "../support/defined";
+import { overlap, overlappingPairs } from "../support/overlap";
+import { thinned } from "../support/part";
 import { stepPictureAt, playFrames, recordOf } from "../support/step-pictures";
 import {
   coveredServers,
@@ -77,7 +73,7 @@ const withId = (journeys: readonly Journey[], id: string): Journey | undefined =
 const atProgress = (flights: readonly FlightNow[], progress: number): FlightNow[] =>
   flights.map((now) => ({ ...now, progress }));
 
-test.for(RUNS)(
+test.for(thinned(RUNS, 3))(
   "a message goes steadily from rim to rim in %s, as a %s at %s",
   async ([name, arrangement, stage]) => {
     let count = 0;
@@ -104,7 +100,7 @@ test.for(RUNS)(
   },
 );
 
-test.for(RUNS)(
+test.for(thinned(RUNS, 3))(
   "a step moves no message in %s, as a %s at %s",
   async ([name, arrangement, stage]) => {
     const plan = journeyPlanner();
@@ -124,7 +120,7 @@ test.for(RUNS)(
   },
 );
 
-test.for(RUNS)(
+test.for(thinned(RUNS, 3))(
   "messages stop in a free place at any progress, and continue from there, in %s, as a %s at %s",
   async ([name, arrangement, stage]) => {
     for (const { scene, picture } of await stepsOf(name, arrangement, stage)) {
@@ -156,7 +152,7 @@ test("opposite directions use opposite sides of a link", async () => {
     { ...now, flight: { ...now.flight, id: "back", from: "s2", to: "s1" } },
   ];
   const [there, back] = planJourneys(scene, flights, MOVING).map((one) => boxAt(one, 0.5));
-  expect(overlaps(defined(there), defined(back), -3)).toBe(false);
+  expect(overlap(defined(there), defined(back), 3)).toBe(false);
 });
 
 test.for(["1280x720", "390x844"] as const)(
@@ -184,7 +180,7 @@ test.for(["1280x720", "390x844"] as const)(
         expect([Math.sign(place[across] - gap[across]), place.scale]).toEqual([side, 1]);
       }
       expect(boxes.flatMap((box) => coveredServers(scene, box))).toEqual([]);
-      expect(boxes.filter((a) => boxes.some((b) => a !== b && overlaps(a, b)))).toEqual([]);
+      expect(overlappingPairs(boxes.map((box) => ({ box })))).toEqual([]);
     }
   },
 );
@@ -257,7 +253,12 @@ test("in a crowd on a phone, tokens do not pile up, unless a story names them al
     const boxes = plan(scene, picture, MOVING)
       .filter(({ form }) => form === "token")
       .map((journey) => boxAt(journey, progressIn(picture.flights, journey)));
-    expect(boxes.filter((a) => boxes.some((b) => a !== b && overlaps(a, b, -5)))).toEqual([]);
+    expect(
+      overlappingPairs(
+        boxes.map((box) => ({ box })),
+        5,
+      ),
+    ).toEqual([]);
 
     const subject = { terms: ["NOTIFICATION"] };
     const named = planJourneys(scene, picture.flights, { ...MOVING, subject });

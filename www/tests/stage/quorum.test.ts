@@ -5,6 +5,7 @@ import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import { canSeparate, MAJORITIES, outcomeOf, resize } from "../../src/stage/quorum/exercise";
 import { hasQuorumPair, overlapOf } from "../../src/stage/quorum/overlaps";
 import { runFigure } from "../../src/stage/quorum/run-figure";
+import { t } from "../../src/i18n/t.svelte";
 import LOST_BEFORE_SNAPSHOT from "../fixtures/lost-before-snapshot.txt?raw";
 import { played, type Played, playedFile } from "../support/played";
 
@@ -27,14 +28,7 @@ test("the pair appears at the first election after a committed write", async () 
   const run = await playedFile("scenarios/availability/five-servers-two-crash");
   const first = run.pictures.findIndex((stepPicture) => hasQuorumPair({ stepPicture }));
   expect(first).toBe(run.pictures.findLastIndex(({ frame }) => frame.mark === "elected"));
-  expect(describe(run, first)).toMatchInlineSnapshot(`
-    [
-      "ACKs counted for 1:3: S5, S3, and S4 from 0",
-      "voted for S4: S3, S4, and S2 from 1",
-      "s5 stored, s3 stored, s4 stored, s2 stored, s1 stored",
-      "S3 and S4 are in both sets, and S4 was elected with 1:3 in its log.",
-    ]
-  `);
+  expect(describe(run, first)).toMatchSnapshot();
 });
 
 test("if half were a quorum, the sets could be disjoint", async () => {
@@ -50,26 +44,11 @@ c: create /a "1"
 run until successes(c) == 1 within 5s
 run until role(2) == LEADING within 30s
 `);
-  expect(describe(run)).toMatchInlineSnapshot(`
-    [
-      "ACKs counted for 1:2: S3 and S4 from 0",
-      "voted for S2: S1 and S2 from 2",
-      "s3 stored, s4 stored, s1 none, s2 missing",
-      "No server is in both sets, and S2 was elected without committed write 1:2.",
-    ]
-  `);
+  expect(describe(run)).toMatchSnapshot();
 });
 
 test("an overlap does not help if its server has lost its disk", async () => {
-  expect(describe(await playedFile("scenarios/storage/wiped-disk-loses-write")))
-    .toMatchInlineSnapshot(`
-      [
-        "ACKs counted for 1:5: S3 and S1 from 0",
-        "voted for S2: S1 and S2 from 1",
-        "s3 none, s1 none, s2 missing",
-        "S1 is in both sets, yet S2 was elected without committed write 1:5.",
-      ]
-    `);
+  expect(describe(await playedFile("scenarios/storage/wiped-disk-loses-write"))).toMatchSnapshot();
 });
 
 test("a snapshot does not have a write that was lost before it", async () => {
@@ -78,7 +57,7 @@ test("a snapshot does not have a write that was lost before it", async () => {
   expect(run.pictures.at(-1)?.ending?.mechanism).toHaveLength(1);
   expect(describe(run).slice(2)).toEqual([
     "s1 none, s3 missing, s2 none",
-    "S1 and S3 are in both sets, yet S3 was elected without committed write 1:2.",
+    t("quorum.zab.overlap.lost", { servers: "S1 and S3", leader: "S3", value: "1:2", count: 2 }),
   ]);
 });
 
@@ -90,14 +69,7 @@ test("in Paxos, the sets accepted the chosen value and promised a later ballot",
       run.pictures.findIndex(({ frame }) => frame.chosen),
     ),
   ).toEqual([]);
-  expect(describe(run)).toMatchInlineSnapshot(`
-    [
-      "accepted Y: A2 and A3 from 0",
-      "promised number 4: A3 and A1 from 1",
-      "s2 stored, s3 stored, s1 stored",
-      "A3 is in both sets: it accepted Y before it promised number 4.",
-    ]
-  `);
+  expect(describe(run)).toMatchSnapshot();
 });
 
 test.each([...MAJORITIES])(

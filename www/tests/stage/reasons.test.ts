@@ -10,11 +10,13 @@ import { planJourneys } from "../../src/stage/ensemble/moving-messages";
 import { hiddenAt } from "../../src/stage/ensemble/detail-levels";
 import { describeDeadlines } from "../../src/stage/ensemble/panels/content";
 import { buildScene } from "../../src/stage/ensemble/scene";
-import { overlaps } from "../../src/stage/ensemble/geometry";
 import { lightAround } from "../../src/stage/ensemble/see-as-host";
+import { t } from "../../src/i18n/t.svelte";
 import { defined } from "../support/defined";
+import { overlap } from "../support/overlap";
 import { labAfter, pictureOf } from "../support/scripted";
 import { LOW_PHONE_STAGE, STAGES, textsOf } from "../support/stage-defects";
+import { inOrder, saying } from "../support/wording";
 
 const STAGE = STAGES["1280x720"];
 const STARTED = ["start all", "run for 1s", "c1: connect 3", "run for 1s"];
@@ -47,9 +49,13 @@ test("a healthy ensemble has no notes and no deadlines", async () => {
 test("a leader that is cut off shows its ACKs, and its followers what they will do", async () => {
   const picture = await after("partition 3 from 1,2", "c1: create /a", "advance 5s");
   expect(sceneOf(picture).hosts.find(({ key }) => key === "s3")?.statements).toEqual([
-    "S3 has 1 of 3 ACKs for 1:2: 2 are needed",
+    t("stage.count.needs", {
+      count: t("stage.count.acks", { server: "S3", have: 1, all: 3, zxid: "1:2" }),
+      need: 2,
+    }),
   ]);
-  for (const host of ["s1", "s2"]) expect(note(picture, `${host} ring`)).toBe("drops leader");
+  for (const host of ["s1", "s2"])
+    expect(note(picture, `${host} ring`)).toBe(t("stage.deadline.leader"));
 });
 
 test.each([338, 410])("on a phone of %i px, a time never lacks its effect", async (height) => {
@@ -63,7 +69,13 @@ test.each([338, 410])("on a phone of %i px, a time never lacks its effect", asyn
 
 test("of two timers that are running out, only the earlier one shows its time", async () => {
   const picture = await after("isolate 1", "advance 2s", "isolate 2", "advance 6s");
-  expect(deadlines(picture)).toMatch(/S1: drops leader.*S2: drops leader/);
+  expect(deadlines(picture)).toMatch(
+    inOrder(
+      ...["S1", "S2"].map((host) =>
+        saying("stage.deadline.summary", { host, effect: t("stage.deadline.leader") }),
+      ),
+    ),
+  );
   const timed = sceneOf(picture).hosts.filter(({ marks }) =>
     marks.some((mark) => isGroup(mark) && mark.topic?.name === "ring"),
   );
@@ -76,7 +88,7 @@ test.each([200, 240, 400])("a viewpoint's light covers no other host: %i px", as
     const options = { width: 376, height, corners: [0, 0] as const, path: null, viewpoint };
     const { layout, hosts } = defined(buildScene(picture, { ...STAGE, ...options }));
     const light = defined(lightAround(layout, viewpoint));
-    const covered = hosts.filter(({ boxes }) => boxes.some((box) => overlaps(box, light)));
+    const covered = hosts.filter(({ boxes }) => boxes.some((box) => overlap(box, light)));
     expect([layout.shape, ...covered.map(({ key }) => key)]).toEqual(["rows", viewpoint]);
   }
 });
@@ -97,13 +109,15 @@ test("an ephemeral znode hangs on its session until the deletion commits", async
   ];
   const waiting = await after(...crashed, "advance 4500ms");
   expect(note(waiting, "c2 ephemeral")).toContain("/lock");
-  expect(note(waiting, "c2 ring")).toBe("session times out");
+  expect(note(waiting, "c2 ring")).toBe(t("stage.deadline.session"));
   expect(note(waiting, "c1 ephemeral")).toBe("");
   expect(note(await after(...crashed, "isolate 3", "advance 8s"), "c2 ephemeral")).toContain(
     "/lock",
   );
   expect(note(await after(...crashed, "advance 8s"), "c2 ephemeral")).toBe("");
-  expect(deadlines(await after(...crashed, "pause 3", "advance 5s"))).toContain("leader is paused");
+  expect(deadlines(await after(...crashed, "pause 3", "advance 5s"))).toContain(
+    t("stage.deadline.frozenSession"),
+  );
 });
 
 test("only the votes of a finished election have an age", async () => {
@@ -116,7 +130,7 @@ test("only the votes of a finished election have an age", async () => {
       if (
         message.vote &&
         picture.servers[2]?.up?.role === "Looking" &&
-        textOf(piece.marks).includes(" s old")
+        saying("stage.vote.age", { time: /\d s/ }).test(textOf(piece.marks))
       )
         drawn.add(`${message.from} ${message.reply}`);
     }
@@ -176,9 +190,9 @@ test("a server that is down needs DIFF, and SNAP once it has missed too much", a
         "run for 1s",
       ),
     );
-  expect(note(await missing(2), "s1 forecast")).toBe("needs DIFF +2");
+  expect(note(await missing(2), "s1 forecast")).toBe(`${t("stage.needs")} DIFF +2`);
   const behind = await missing(5);
-  expect(note(behind, "s1 forecast")).toBe("needs SNAP");
+  expect(note(behind, "s1 forecast")).toBe(`${t("stage.needs")} SNAP`);
   const asking = { ...STAGE, path: null, hidden: hiddenAt("protocol", true) };
   expect(textOf(buildScene(behind, asking)?.hosts[0]?.marks)).not.toContain("SNAP");
   expect(note(behind, "s1 forecast", "s1")).toBe("");

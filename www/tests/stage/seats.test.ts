@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 
 import type { Picture } from "../../src/engine/model/picture/picture";
 import { freePlayScript } from "../../src/engine/model/setups/free-play";
-import { setLanguage } from "../../src/i18n/t.svelte";
+import { setLanguage, t } from "../../src/i18n/t.svelte";
 import { crackIn } from "../../src/stage/ensemble/crack";
 import { crosses, segmentsOf } from "../../src/stage/ensemble/geometry";
 import { buildScene } from "../../src/stage/ensemble/scene";
@@ -21,6 +21,7 @@ import {
   type StageSize,
   textsOf,
 } from "../support/stage-defects";
+import { saying } from "../support/wording";
 
 const LAPTOP = LAB_STAGES["1366x768"];
 const WRITE = 'c1: set /color "pink"';
@@ -108,9 +109,19 @@ describe("a count", () => {
         servers[3]?.up?.tray?.have === 2,
     );
     const scene = sceneOf(defined(agreed));
-    expect(textsAt(scene, "seats")).toEqual({ s4: ["4", "1", "quorum 3", "2 of 5 votes for S4"] });
+    expect(textsAt(scene, "seats")).toEqual({
+      s4: [
+        "4",
+        "1",
+        t("stage.count.quorum", { need: 3 }),
+        t("stage.count.votes.label", { have: 2, all: 5, candidate: "S4" }),
+      ],
+    });
     expect(scene.hosts.flatMap(({ statements = [] }) => statements)).toEqual([
-      "S4 counts 2 of 5 votes for S4: 3 are needed",
+      t("stage.count.needs", {
+        count: t("stage.count.votes", { server: "S4", have: 2, all: 5, candidate: "S4" }),
+        need: 3,
+      }),
     ]);
     expect(scene.notes).toEqual([]);
   });
@@ -144,20 +155,23 @@ describe("a count", () => {
     const waiting = pictures.find(({ servers }) => servers[2]?.up?.tray?.have === 2);
     const scene = sceneOf(defined(waiting), { ...STAGES["1920x1080"], arrangement: "line-up" });
     expect(seatCount(scene)).toBe(2);
-    expect(textsAt(scene, "seats")["s3"]?.at(-1)).toMatch(/2 of 3 ACKs for 1:3$/);
+    expect(textsAt(scene, "seats")["s3"]?.at(-1)).toMatch(
+      saying(/^stage\.count\.acks(\.first)?\.label$/, { have: 2, all: 3, zxid: "1:3" }),
+    );
   });
 });
 
 describe("a vote at its server", () => {
+  const voteFor = (server: string): string => t("stage.vote.for", { server });
   test("is short, except in a lesson", async () => {
     const pictures = await freePlay(3, "crash 3", "advance 1s");
     const picture = defined(pictures.find(({ servers }) => servers[0]?.up?.role === "Looking"));
-    expect(textsAt(sceneOf(picture), "vote")["s1"]).toEqual(["for S1 · 1:2"]);
+    expect(textsAt(sceneOf(picture), "vote")["s1"]).toEqual([`${voteFor("S1")} · 1:2`]);
     const lesson = { ...STAGES["1280x720"], subject: NO_SUBJECT };
     expect(textsAt(sceneOf(picture, lesson), "vote")["s1"]).toEqual([
       "epoch 1",
       "zxid 1:2",
-      "for S1",
+      voteFor("S1"),
     ]);
   });
 
@@ -176,8 +190,8 @@ describe("a vote at its server", () => {
         second?.up?.role === "Looking" && third?.up?.role === "Looking",
     );
     expect(textsAt(sceneOf(defined(picture)), "vote")).toEqual({
-      s2: ["for S2 · epoch 2 · 2:0"],
-      s3: ["for S3 · epoch 1 · 1:2"],
+      s2: [`${voteFor("S2")} · epoch 2 · 2:0`],
+      s3: [`${voteFor("S3")} · epoch 1 · 1:2`],
     });
   });
 });

@@ -3,12 +3,14 @@ import { expect, test } from "vitest";
 
 import { actionsFor } from "../../src/lab/actions/available-actions";
 import { serverFlags } from "../../src/stage/ensemble/flags";
-import { overlaps } from "../../src/stage/ensemble/geometry";
 import { buildScene } from "../../src/stage/ensemble/scene";
 import { outageLabels } from "../../src/lab/timeline/phase-and-outage-labels";
+import { t } from "../../src/i18n/t.svelte";
+import { overlap } from "../support/overlap";
 import { thinned } from "../support/part";
 import { labAfter, pictureOf, SERVING } from "../support/scripted";
 import { stageDefects, STAGES, textsOf } from "../support/stage-defects";
+import { saying } from "../support/wording";
 
 /** Returns the `given` lines for sites of these sizes, followed by servers without a site. */
 function givenSites(sizes: number[], others = 0): string[] {
@@ -66,7 +68,7 @@ test.each(thinned(SITES, 5))(
       const members = picture.faults?.sites?.map(({ name }) => {
         const region = scene?.sites.find((one) => one.name === name)?.box;
         return scene?.hosts
-          .filter(({ box }) => region && overlaps(box, region))
+          .filter(({ box }) => region && overlap(box, region))
           .map(({ key }) => key);
       });
       const expected = picture.faults?.sites?.map(({ servers }) => servers.map((sid) => `s${sid}`));
@@ -92,25 +94,31 @@ test("a site is lost, partitioned and restored with one line each", async () => 
 });
 
 test.each([
-  ["pause 3 for 8s", /^Writes stalled for 8\.0 s, no election$/],
-  ["isolate 3 for 3s", /^Writes stalled for 3\.0 s, no election$/],
-  ["pause 1,2 for 2s", /^Writes stalled for 2\.0 s, no election$/],
-  ["pause 3 for 12s", /^Outage 10\.\d s$/],
-  ["crash 3 for 5s", /^Outage 0\.\d\d s$/],
-  ["crash 2,3 for 5s", /^Outage [5-9]\.\d s$/],
-  ["pause 1 for 8s", /^$/],
+  ["pause 3 for 8s", saying("timeline.outage.stall", { duration: "8.0 s" })],
+  ["isolate 3 for 3s", saying("timeline.outage.stall", { duration: "3.0 s" })],
+  ["pause 1,2 for 2s", saying("timeline.outage.stall", { duration: "2.0 s" })],
+  ["pause 3 for 12s", saying("timeline.outage", { duration: /10\.\d s/ })],
+  ["crash 3 for 5s", saying("timeline.outage", { duration: /0\.\d\d s/ })],
+  ["crash 2,3 for 5s", saying("timeline.outage", { duration: /[5-9]\.\d s/ })],
+  ["pause 1 for 8s", null],
 ])("the outage after `%s`", async (line, label) => {
   const lab = await labAfter(...SERVING);
   await lab.edits.act(line);
   await lab.player.runUntilQuiet();
   expect(pictureOf(lab).faults?.ends).toBeUndefined();
-  expect(lab.outages.map((outage) => outageLabels(outage)[0]).join("|")).toMatch(label);
+  expect(lab.outages.map((outage) => outageLabels(outage)[0])).toEqual(
+    label ? [expect.stringMatching(label)] : [],
+  );
 });
 
 test("a flag does not round a small clock fault", async () => {
   const picture = pictureOf(await labAfter(...SERVING, "drift-clock 1 500", "jump-clock 2 40ms"));
   const texts = picture.servers.map((server) => serverFlags(server, picture, false)[0]?.text);
-  expect(texts).toEqual(["clock +0.05%", "clock +0.04 s", undefined]);
+  expect(texts).toEqual([
+    t("stage.flag.clock", { offset: "+0.05%" }),
+    t("stage.flag.clock", { offset: "+0.04 s" }),
+    undefined,
+  ]);
 });
 
 test("a flag counts down to the end of its fault", async () => {
@@ -118,8 +126,8 @@ test("a flag counts down to the end of its fault", async () => {
   const picture = pictureOf(lab);
   const later = { ...picture, at_us: picture.at_us + 2_500_000 };
   expect(picture.servers.map((server) => serverFlags(server, later, false)[0]?.text)).toEqual([
-    "17.5 s left",
+    t("stage.timeLeft", { time: "17.5 s" }),
     undefined,
-    "paused · 5.5 s left",
+    `${t("stage.flag.paused")} · ${t("stage.timeLeft", { time: "5.5 s" })}`,
   ]);
 });

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 
 import { serverFlags } from "../../src/stage/ensemble/flags";
+import { t } from "../../src/i18n/t.svelte";
 import { labAfter, pictureOf } from "../support/scripted";
 
 const SIZES = ["given data-size 300MB", "given link-speed 80Mbit/s", "given established 2,3"];
@@ -14,25 +15,27 @@ async function flagsAfter(sid: number, ...lines: string[]): Promise<string[]> {
 
 test("a transfer under a new leader shows its progress beside initLimit", async () => {
   expect(await flagsAfter(1, ...SIZES, "crash 3", "start 1", "advance 12s")).toEqual([
-    "receiving snapshot 34%",
-    "initLimit · 9.8 s left",
+    t("stage.flag.snapshot.Receive", { percent: "34%" }),
+    `initLimit · ${t("stage.timeLeft", { time: "9.8 s" })}`,
   ]);
 });
 
 test("a transfer under an established leader races no timeout", async () => {
   expect(await flagsAfter(1, ...SIZES, "start 1", "advance 15s")).toEqual([
-    "receiving snapshot 49%",
+    t("stage.flag.snapshot.Receive", { percent: "49%" }),
   ]);
 });
 
 test("a partition stops the progress", async () => {
   const lines = ["start 1", "advance 15s", "isolate 1", "advance 5s"];
-  expect(await flagsAfter(1, ...SIZES, ...lines)).toEqual(["receiving snapshot 49%"]);
+  expect(await flagsAfter(1, ...SIZES, ...lines)).toEqual([
+    t("stage.flag.snapshot.Receive", { percent: "49%" }),
+  ]);
 });
 
 test("a stuck leader has a flag until it stops leading", async () => {
   const stuck = ["given established", "stall-requests 3"];
-  expect(await flagsAfter(3, ...stuck)).toEqual(["requests stalled"]);
+  expect(await flagsAfter(3, ...stuck)).toEqual([t("stage.flag.stuck")]);
   expect(await flagsAfter(3, ...stuck, "force-election", "advance 10s")).toEqual([]);
 });
 

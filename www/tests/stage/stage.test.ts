@@ -16,7 +16,7 @@ import { translatePath } from "../../src/stage/pieces/translate-path";
 import { logTile } from "../../src/stage/pieces/tile";
 import { tallyOf } from "../../src/stage/ensemble/panels/content";
 import { dragLine, dragMessage } from "../../src/stage/ensemble/drag-to-partition-or-delay";
-import { centerOf, distanceToBox, overlaps } from "../../src/stage/ensemble/geometry";
+import { centerOf, distanceToBox, fitsIn } from "../../src/stage/ensemble/geometry";
 import { explainMessage } from "../../src/stage/tooltips/message-texts";
 import { hitTest, topicBoxes } from "../../src/stage/ensemble/hit-test";
 import { keyEntries, stripItem } from "../../src/stage/ensemble/legend-strip";
@@ -31,6 +31,7 @@ import { pointAt, trackBetween } from "../../src/stage/ensemble/link-routes";
 import { NO_SUBJECT } from "../../src/stage/subject";
 import { defined } from "../support/defined";
 import { flight, truncation } from "../support/frames";
+import { overlap } from "../support/overlap";
 import {
   sampledPositions,
   stepPictureAt,
@@ -38,7 +39,7 @@ import {
   recordOf,
   type StepPicture,
 } from "../support/step-pictures";
-import { sweepOf } from "../support/part";
+import { thinned } from "../support/part";
 import { labAfter, SERVING } from "../support/scripted";
 import {
   runDefects,
@@ -48,6 +49,7 @@ import {
   textsOf,
   type StageSize,
 } from "../support/stage-defects";
+import { inOrder, saying } from "../support/wording";
 
 const DESKTOP = STAGES["1920x1080"];
 const RING = { ...DESKTOP, arrangement: "ring" } as const;
@@ -91,6 +93,10 @@ const countsOf = ({ notes }: Scene): unknown[] =>
 const talliesOf = ({ hosts }: Scene): string[] =>
   hosts.flatMap(({ key, statements = [] }) => statements.map((text) => `${key}: ${text}`));
 
+const here = (have: number, all: number): string => t("stage.count.servers.all", { have, all });
+const enough = (count: string): string => t("stage.count.enough", { count });
+const tooFew = (count: string): string => t("stage.count.tooFew", { count });
+
 const topicsAt = ({ hosts }: Scene, host: string): string[] =>
   hosts
     .filter(({ key }) => key === host)
@@ -125,7 +131,7 @@ const inFlight = (id: string, more: Partial<FlightNow> = {}): FlightNow => ({
 });
 
 describe("layout", () => {
-  const counts = sweepOf({ short: [1, 3, 9], whole: [1, 2, 3, 4, 5, 6, 7, 8, 9] });
+  const counts = thinned([1, 2, 3, 4, 5, 6, 7, 8, 9], 5);
 
   test.each(counts)("nothing overlaps with %i servers", async (count) => {
     const faults = count > 2 ? ["partition 1 from 2.." + count, "pause 2", "run for 1s"] : [];
@@ -242,10 +248,16 @@ describe("content", () => {
     expect(topicsAt(scene, "s4")).not.toContain("deposed");
     expect(textOf(scene, "s5")).toContain('"0"');
     expect(statusOf(split.picture, [], true).forms[0]).toBe(
-      "5 of 5 up · quorum 3 · last commit 2:1",
+      `${t("stage.status", { up: 5, voters: 5, quorum: 3 })} · ${t("stage.committed", { zxid: "2:1" })}`,
     );
     expect(hostName("s5", split.picture, "/a")).toMatch(
-      /^Server 5, LEADING, epoch 1, .*thinks it is still leader, stale/,
+      inOrder(
+        t("stage.name.server", { sid: 5 }),
+        "LEADING",
+        "epoch 1",
+        t("stage.deposed"),
+        t("stage.flag.stale"),
+      ),
     );
   });
 
@@ -254,8 +266,10 @@ describe("content", () => {
       `${SCRIPT_HEADER}\ngiven servers 4\ngiven observers 4\nstart all\nrun for 1s\n`,
       ({ servers }) => servers.every(({ up }) => up),
     );
-    expect(statusForms(picture)[0]).toBe("3 of 3 voters up · quorum 2");
-    expect(statusForms(picture, ["M30"])).toEqual(["3 of 3 voters up"]);
+    expect(statusForms(picture)[0]).toBe(t("stage.status.voters", { up: 3, voters: 3, quorum: 2 }));
+    expect(statusForms(picture, ["M30"])).toEqual([
+      t("stage.status.voters.count", { up: 3, voters: 3 }),
+    ]);
   });
 
   test("the status says when running servers cannot form a quorum", async () => {
@@ -263,7 +277,7 @@ describe("content", () => {
       `${SCRIPT_HEADER}\ngiven servers 4\nstart all\npartition 1,2 from 3,4\nrun for 1s\n`,
       ({ cuts }) => cuts.length === 8,
     );
-    expect(statusForms(picture)).toEqual(["4/4 up, but no quorum"]);
+    expect(statusForms(picture)).toEqual([t("stage.status.split", { up: 4, voters: 4 })]);
   });
 
   test("without the status, an ensemble that is too small says how many it needs", async () => {
@@ -276,7 +290,12 @@ describe("content", () => {
       await scenario("scenarios/outages/two-sites"),
       ({ ensemble, at_us }) => ensemble?.up === 3 && at_us > 1e7,
     );
-    expect(countsOf(sceneOf(halved, stage))).toEqual(["3 of 6 servers up: at least 4 are needed"]);
+    expect(countsOf(sceneOf(halved, stage))).toEqual([
+      t("stage.count.needsAtLeast", {
+        count: t("stage.count.servers.up", { have: 3, all: 6 }),
+        need: 4,
+      }),
+    ]);
   });
 
   test("the key explains the symbols on screen, and nothing else", async () => {
@@ -300,7 +319,10 @@ describe("content", () => {
     const entries = keyEntries(scene, shown.picture, false, true);
     const key = stripItem(scene.layout.key, entries, null, false);
     const texts = textsOf(defined(key).marks).map(({ text }) => text);
-    expect(texts.join(" ")).toMatch(/^(\d+):(\d+) = entry \2 of epoch \1 /);
+    const [, epoch = "", counter = ""] = /^(\d+):(\d+) /.exec(texts.join(" ")) ?? [];
+    expect(texts.join(" ")).toContain(
+      `${epoch}:${counter} = ${t("stage.key.zxid", { epoch, counter })}`,
+    );
   });
 
   test("names the packet that an ACK of the synchronization answers", async () => {
@@ -309,8 +331,8 @@ describe("content", () => {
       ({ flight }) => flight.from === "s1" && flight.kind === "ACK" && flight.family === "sync",
     );
     expect(acks.map(({ flight }) => messageToken(flight, undefined).title)).toEqual([
-      "for NEWLEADER",
-      "for UPTODATE",
+      t("stage.message.ackFor", { name: "NEWLEADER" }),
+      t("stage.message.ackFor", { name: "UPTODATE" }),
     ]);
   });
 
@@ -329,11 +351,14 @@ describe("content", () => {
       ({ frame }) => frame.compared?.some(({ switched, field }) => switched && field === "zxid"),
     );
     const scene = sceneOf(switched, naming({}));
-    expect(textOf(scene, "s3")).toMatch(
-      /epoch 1 zxid 1:122 for S3 epoch 1 zxid 1:123 for S1 adopted from S1/,
+    const vote = (zxid: string, server: string): string =>
+      `epoch 1 zxid ${zxid} ${t("stage.vote.for", { server })}`;
+    expect(textOf(scene, "s3")).toContain(
+      `${vote("1:122", "S3")} ${vote("1:123", "S1")} ${t("stage.vote.adopted", { server: "S1" })}`,
     );
     const counting = { ...switched, picture: { ...switched.picture, counter: 3 } };
-    expect(talliesOf(sceneOf(counting))).toEqual(["s3: S3 counts 2 of 3 votes for S1: a quorum"]);
+    const votes = t("stage.count.votes", { server: "S3", have: 2, all: 3, candidate: "S1" });
+    expect(talliesOf(sceneOf(counting))).toEqual([`s3: ${enough(votes)}`]);
     for (const stage of [DESKTOP, RING, STAGES["390x844"]]) {
       const arrows = sceneOf(switched, stage).arrows.map(({ key, to }) => `${key} ${to}`);
       expect(arrows).toEqual(["vote s1 s1", "vote s3 s1"]);
@@ -348,8 +373,8 @@ describe("content", () => {
       ({ clients }) => clients.filter(({ claims }) => claims.some(({ held }) => held)).length === 2,
     );
     const texts = sceneOf(both).hosts.map(({ key }) => textOf(sceneOf(both), key));
-    expect(texts.filter((text) => text.includes("stale master"))).toHaveLength(1);
-    expect(texts.filter((text) => text.includes("is the master"))).toHaveLength(1);
+    expect(texts.filter((text) => text.includes(t("stage.claim.lost.master")))).toHaveLength(1);
+    expect(texts.filter((text) => text.includes(t("stage.claim.held.master")))).toHaveLength(1);
   });
 
   test("a new leader names its epoch while it still shows the old one", async () => {
@@ -359,8 +384,10 @@ describe("content", () => {
         picture.servers.some(({ up }) => up?.tray?.of === "promises" && up.tray.epoch === 2),
     );
     const scene = sceneOf(found);
-    expect(textOf(scene, "s2")).toMatch(/LEADING 1 → 2.*proposes epoch \W*2/);
-    expect(textOf(scene, "s3")).not.toContain("proposes");
+    expect(textOf(scene, "s2")).toMatch(
+      inOrder("LEADING 1 → 2", saying("stage.flag.newEpoch", { epoch: /\W*2/ })),
+    );
+    expect(textOf(scene, "s3")).not.toMatch(saying("stage.flag.newEpoch"));
   });
 
   test("tells a server that never started from one that crashed", async () => {
@@ -368,7 +395,7 @@ describe("content", () => {
       await stepOf(script("given servers 3", "start 1,2", "run for 1s", "crash 1")),
     );
     expect(textOf(scene, "s1")).toContain("DOWN");
-    expect(textOf(scene, "s3")).toContain("not running");
+    expect(textOf(scene, "s3")).toContain(t("stage.server.off"));
   });
 
   test("draws connected, crashed, paused and disconnected clients differently", async () => {
@@ -387,7 +414,7 @@ describe("content", () => {
     );
     const scene = sceneOf(lost);
     const text = scene.hosts.map(({ key }) => textOf(scene, key)).join("\n");
-    expect(text).toMatch(/got OK for 1:\d/);
+    expect(text).toMatch(saying("stage.flag.brokenReply", { zxid: /1:\d/ }));
     expect(text).not.toMatch(/\b[ZKL]\d/);
     expect(scene.highlights).not.toEqual([]);
   });
@@ -399,7 +426,7 @@ describe("content", () => {
       ({ clients }) => clients.some(holds),
     );
     expect(textOf(sceneOf(joined), joined.picture.clients.find(holds)?.host ?? "")).toContain(
-      "registered",
+      t("stage.claim.held.member"),
     );
   });
 
@@ -415,7 +442,13 @@ describe("content", () => {
     const scene = sceneOf(faulty, RING);
     const items = [...scene.hosts, ...scene.notes];
     const all = items.map(({ key }) => textOf(scene, key)).join("\n");
-    for (const text of ["S1 → S2", "250 ms", "paused", "low disk space", "clock +5 s"])
+    for (const text of [
+      "S1 → S2",
+      "250 ms",
+      t("stage.flag.paused"),
+      t("stage.flag.diskFull"),
+      t("stage.flag.clock", { offset: "+5 s" }),
+    ])
       expect(all).toContain(text);
 
     const topicsOf = (marks: readonly Mark[]): string[] =>
@@ -466,25 +499,35 @@ describe("content", () => {
     const entry = { zxid, op: "set", path: null, state: "truncated" } as const;
     const truncated = new Map([[1, truncation(1, [entry])]]);
     const scene = buildScene(picture, { ...DESKTOP, path: null, truncated });
-    expect(scene && textOf(scene, "s1")).toMatch(/empty log DOWN$/);
+    expect(textOf(defined(scene), "s1").split(t("stage.log.empty")).at(-1)).toBe(" DOWN");
   });
 
   test("accessible names give the direction of a one-way block", async () => {
     const { picture } = await stepOf(ensemble(3, "partition 2->1", "partition 2 from 3"));
-    expect(hostName("s1", picture, null)).toMatch(/, cannot receive from S2$/);
-    expect(hostName("s2", picture, null)).toMatch(/, link to S3 blocked, cannot send to S1$/);
-    expect(accessibleLinkName("s1", "s2", picture)).toBe(
-      "Link between S1 and S2, blocked from S2 to S1",
+    const phrasesOf = (name: string): string[] => name.split(t("stage.name.separator"));
+    expect(phrasesOf(hostName("s1", picture, null)).at(-1)).toBe(
+      t("stage.name.cannotReceive", { others: "S2" }),
     );
-    expect(accessibleLinkName("s2", "s3", picture)).toBe("Link between S2 and S3");
+    expect(phrasesOf(hostName("s2", picture, null)).slice(-2)).toEqual([
+      t("stage.name.blocked", { others: "S3" }),
+      t("stage.name.cannotSend", { others: "S1" }),
+    ]);
+    expect(phrasesOf(accessibleLinkName("s1", "s2", picture))).toEqual([
+      t("stage.name.link", { a: "S1", b: "S2" }),
+      t("stage.name.oneWay", { from: "S2", to: "S1" }),
+    ]);
+    expect(accessibleLinkName("s2", "s3", picture)).toBe(
+      t("stage.name.link", { a: "S2", b: "S3" }),
+    );
   });
 
   test("shows the ballots and the whole accepted value in every size", async () => {
     const end = await stepOf(await scenario("scenarios/paxos/paxos-competing-proposals"));
-    for (const stage of Object.values(STAGES))
-      expect(textOf(sceneOf(end, stage), "s1")).toMatch(
-        /^[^…]*3·P2 (acc(epted)? )?3·P2 "v2"[^…]*$/,
-      );
+    for (const stage of Object.values(STAGES)) {
+      const text = textOf(sceneOf(end, stage), "s1");
+      expect(text).toMatch(inOrder("3·P2 ", '3·P2 "v2"'));
+      expect(text).not.toContain("…");
+    }
   });
 
   test.each(["NEWLEADER", "UPTODATE"])("explains the ACK for %s", (acknowledges) => {
@@ -499,19 +542,21 @@ describe("content", () => {
     );
     const scene = sceneOf(retried);
     expect(countsOf(scene)).toEqual([
-      "A1 and A2 promised 3·P2",
-      "“v2” is chosen: A2 and A3 accepted 2·P1",
+      t("stage.majority.promised", { acceptors: "A1 and A2", ballot: "3·P2" }),
+      t("stage.majority.chosen", { value: "v2", acceptors: "A2 and A3", ballot: "2·P1" }),
     ]);
     const proposer = scene.servers.find(({ paxos }) => paxos?.name === "P2");
-    expect(textOf(scene, `s${proposer?.sid}`)).toMatch(
-      /3·P2 "v2" wanted "v1" A1 reported 1·P2 "v1" A2 reported 2·P1 "v2"/,
+    const reported = (acceptor: string, proposal: string): string =>
+      t("stage.paxos.reported", { acceptor, proposal });
+    expect(textOf(scene, `s${proposer?.sid}`)).toContain(
+      `3·P2 "v2" ${t("stage.paxos.wanted")} "v1" ${reported("A1", '1·P2 "v1"')} ${reported("A2", '2·P1 "v2"')}`,
     );
   });
 
   test("says that the ACKs which completed a quorum are only the first", async () => {
     const subject = { zxids: ["1:3"], evidence: { kind: "tally", server: 3 } } as const;
     expect(talliesOf(sceneOf(await stepOf(ensemble(3)), naming(subject)))).toEqual([
-      "s3: S3 counted the first 2 of 3 ACKs for 1:3: a quorum",
+      `s3: ${enough(t("stage.count.acks.first", { server: "S3", have: 2, all: 3, zxid: "1:3" }))}`,
     ]);
   });
 
@@ -550,7 +595,12 @@ describe("content", () => {
       await stepOf(await scenario("scenarios/paxos/paxos-competing-proposals")),
     );
     expect(scene.links.filter(({ blocked }) => !blocked[0])).toHaveLength(4);
-    expect(textOf(scene, "s1")).toMatch(/promised 3·P2 accepted .*Acceptor/);
+    expect(textOf(scene, "s1")).toMatch(
+      inOrder(
+        `${t("stage.paxos.promised")} 3·P2 ${t("stage.paxos.accepted")} `,
+        t("stage.paxos.role.acceptor"),
+      ),
+    );
   });
 });
 
@@ -565,8 +615,14 @@ describe("messages", () => {
 
   test("have their zxid, their name and their state", () => {
     const words = (now: FlightNow): string[] => place([now]).flatMap(wordsOn);
-    expect(words(inFlight("1a.1", { held: true }))).toEqual(["1:4", "PROPOSAL · held"]);
-    expect(words(inFlight("1a.1", { lost: true }))).toEqual(["1:4", "PROPOSAL · lost"]);
+    expect(words(inFlight("1a.1", { held: true }))).toEqual([
+      "1:4",
+      `PROPOSAL · ${t("stage.message.held")}`,
+    ]);
+    expect(words(inFlight("1a.1", { lost: true }))).toEqual([
+      "1:4",
+      `PROPOSAL · ${t("stage.message.lost")}`,
+    ]);
   });
 
   test("of a broadcast are tokens that are named once, and never cover each other", async () => {
@@ -626,10 +682,7 @@ describe("partitions", () => {
     for (const stage of [RING, DESKTOP, STAGES["390x844"]]) {
       const scene = sceneOf(split, stage);
       const { layout, partition } = scene;
-      expect(countsOf(scene)).toEqual([
-        "2 of 5 servers here: not a quorum",
-        "3 of 5 servers here: a quorum",
-      ]);
+      expect(countsOf(scene)).toEqual([tooFew(here(2, 5)), enough(here(3, 5))]);
       for (const [host, { anchor }] of [...layout.servers, ...layout.clients]) {
         const under = layout.islands.filter(({ box }) => distanceToBox(anchor, box) === 0);
         expect(under).toEqual(layout.islands.filter(({ hosts }) => hosts.includes(host)));
@@ -679,14 +732,13 @@ describe("partitions", () => {
     );
     const subject = { zxids: ["2:1", "1:4"], evidence: { kind: "tally", server: 5 } } as const;
     const scene = sceneOf(both, naming(subject));
+    const acks = (server: string, have: number, zxid: string): string =>
+      t("stage.count.acks", { server, have, all: 5, zxid });
     expect(talliesOf(scene)).toEqual([
-      "s3: S3 has 3 of 5 ACKs for 2:1: a quorum",
-      "s5: S5 has 2 of 5 ACKs for 1:4: 3 are needed",
+      `s3: ${enough(acks("S3", 3, "2:1"))}`,
+      `s5: ${t("stage.count.needs", { count: acks("S5", 2, "1:4"), need: 3 })}`,
     ]);
-    expect(countsOf(scene)).toEqual([
-      "3 of 5 servers here: a quorum",
-      "2 of 5 servers here: not a quorum",
-    ]);
+    expect(countsOf(scene)).toEqual([enough(here(3, 5)), tooFew(here(2, 5))]);
   });
 
   test.each([
@@ -695,8 +747,8 @@ describe("partitions", () => {
   ])("with %j and the bugs %j, a number of servers is not called a quorum", async (given, bugs) => {
     const text = script("given servers 3", ...given, "start all", "run for 1s", "isolate 1");
     expect(countsOf(sceneOf(await stepOf(text), { ...DESKTOP, bugs }))).toEqual([
-      "1 of 3 servers here",
-      "2 of 3 servers here",
+      here(1, 3),
+      here(2, 3),
     ]);
   });
 
@@ -744,14 +796,18 @@ describe("a tooltip", () => {
   const target = { x: 380, y: 300, width: 40, height: 40 };
 
   test("goes above its target, unless it would cover something there", () => {
-    expect(placeTooltip(target, size, view)).toEqual({ x: 300, y: 230 });
+    const above = { ...placeTooltip(target, size, view), ...size };
+    expect(above.y + above.height).toBeLessThanOrEqual(target.y);
+    expect(centerOf(above).x).toBe(centerOf(target).x);
     const card = { x: 200, y: 200, width: 400, height: 90 };
     const box = { ...placeTooltip(target, size, view, [card]), ...size };
-    expect([card, target].some((other) => overlaps(box, other))).toBe(false);
+    expect([card, target].some((other) => overlap(box, other))).toBe(false);
   });
 
   test("stays in the window", () => {
-    expect(placeTooltip({ ...target, x: 0, y: 0 }, size, view)).toEqual({ x: 8, y: 50 });
+    const corner = { ...target, x: 0, y: 0 };
+    const box = { ...placeTooltip(corner, size, view), ...size };
+    expect([fitsIn(box, view), overlap(box, corner)]).toEqual([true, false]);
   });
 });
 

@@ -5,7 +5,9 @@ import type { BranchRecord } from "../../src/engine/model/record/branch-record";
 import type { Frame, ServerFrame } from "../../src/engine/types";
 import { captionOf } from "../../src/i18n/caption";
 import { formatZxid } from "../../src/i18n/format";
+import { t } from "../../src/i18n/t.svelte";
 import { FRAME_MS } from "./virtual-lab";
+import { argumentReader, saying } from "./wording";
 
 const VISIBLE_MS = 600;
 /** A token that covers more of its way in one frame has jumped. */
@@ -14,22 +16,32 @@ const SOON_US = 50_000;
 
 const textOf = (picture: Picture): string => captionOf(picture).text;
 
-/** What a step does that must be in a beat, as the words that its caption then has. */
+const ELECTED = /^step\.(phase\.win|election\.won|elected\.self)/;
+const COMMITTED = /^(step|batch)\.committed/;
+const DISCARDED = saying(/^(step|plural)\.phase\.discards$/);
+const EXPIRED = saying(/^step\.(session\.expired|expiry\.|phase\.session\.|local\.expired)/);
+const CHOSEN = saying(/^(step|plural)\.(phase\.chosen|value\.chosen|value\.learned)$/);
+
+/** What a step does that must be in a beat, as the sentences that its caption then has. */
 function newsOf(record: BranchRecord, frame: Frame): RegExp[] {
   const before = (sid: number) => record.server(sid, frame.position - 1);
   const news = [];
   for (const { sid, up, log } of frame.servers) {
     if (up?.role !== "Leading") continue;
     const was = before(sid)?.up;
-    if (was?.role !== "Leading") news.push(new RegExp(`S${sid} (wins|is elected|becomes leader)`));
+    if (was?.role !== "Leading") news.push(saying(ELECTED, { host: `S${sid}` }));
     const applied = log.find(({ zxid }) => formatZxid(zxid) === formatZxid(up.last_applied));
     const isNew = was?.serving && formatZxid(was.last_applied) !== formatZxid(up.last_applied);
-    if (isNew && applied?.op === "set")
-      news.push(new RegExp(`commits (\\d+:\\d+ to )?${formatZxid(applied.zxid)}`));
+    if (isNew && applied?.op === "set") {
+      const own = formatZxid(applied.zxid);
+      const ranges = [saying("word.range", { first: own }), saying("word.range", { last: own })];
+      const zxid = new RegExp([own, ...ranges.map(({ source }) => source)].join("|"));
+      news.push(saying(COMMITTED, { zxid }));
+    }
   }
-  if (frame.discards?.some(({ entries }) => entries.length > 0)) news.push(/discards? /);
-  if (frame.mark === "expired") news.push(/session/);
-  if (frame.chosen_values?.length) news.push(/is chosen/);
+  if (frame.discards?.some(({ entries }) => entries.length > 0)) news.push(DISCARDED);
+  if (frame.mark === "expired") news.push(EXPIRED);
+  if (frame.chosen_values?.length) news.push(CHOSEN);
   return news;
 }
 
@@ -81,49 +93,70 @@ export function unsteadyCauses(pictures: readonly Picture[]): string[] {
   });
 }
 
-type Claim = [words: RegExp, holds: (server: ServerFrame, argument: string) => boolean | undefined];
+type Arguments = Partial<Record<string, string>>;
+type Claim = [keys: RegExp, holds: (server: ServerFrame, args: Arguments) => boolean | undefined];
 
-const hasEntry = ({ log }: ServerFrame, zxid: string): boolean =>
-  log.some((entry) => formatZxid(entry.zxid) === zxid && entry.state !== "truncated");
+const hasEntry = ({ log }: ServerFrame, { zxid = "" }: Arguments): boolean =>
+  log.some(
+    (entry) => formatZxid(entry.zxid) === /\d+:\d+/.exec(zxid)?.[0] && entry.state !== "truncated",
+  );
 
-/** What the words after a sentence's subject claim about each server in it. */
+/** What a sentence claims about each server that is its subject. */
 const CLAIMS: Claim[] = [
-  [/^(?:, the leader,)? crash/, ({ up, paxos }) => !up && !paxos?.up],
-  [/^ starts? and/, ({ up, paxos }) => Boolean(up ?? paxos?.up)],
-  [/^ switch(?:es)? (?:its|their) votes? to S(\d)/, ({ up }, sid) => up?.vote?.leader === +sid],
-  [/^ wins the election/, ({ up }) => up?.role === "Leading"],
-  [/^ steps down/, ({ up }) => up?.role !== "Leading"],
-  [/^ accepts? epoch (\d+)/, ({ up }, epoch) => up?.epochs.accepted === +epoch],
-  [/^ starts serving/, ({ up }) => up?.serving],
-  [/^ logs? (\d+:\d+)/, hasEntry],
-  [/^ discards? (\d+:\d+)/, (server, zxid) => !hasEntry(server, zxid)],
-  [/^ still follows? S(\d)/, ({ up }, sid) => up?.leader === +sid],
-  [/^ accepts? “(.*?)”/, ({ paxos }, value) => paxos?.up?.accepted?.value === value],
+  [/^(step|plural)\.(phase\.)?crash/, ({ up, paxos }) => !up && !paxos?.up],
+  [/^step\.(started|phase\.start$)/, ({ up, paxos }) => Boolean(up ?? paxos?.up)],
+  [
+    /^(step|plural)\.vote\.(adopted|reordered|changed)/,
+    ({ up }, { leader, candidate = leader }) =>
+      candidate === t("word.itself") || candidate === `S${up?.vote?.leader}`,
+  ],
+  [/^step\.phase\.win$/, ({ up }) => up?.role === "Leading"],
+  [
+    /^step\.left\.(without\.quorum|quorum\.lost|counter\.|cannot\.listen)/,
+    ({ up }) => up?.role !== "Leading",
+  ],
+  [/^(step|plural)\.epoch\.accepted/, ({ up }, { epoch }) => up?.epochs.accepted === Number(epoch)],
+  [/^step\.established/, ({ up }) => up?.serving],
+  [/^(step|plural)\.phase\.persisted$/, hasEntry],
+  [/^(step|plural)\.phase\.discards$/, (server, args) => !hasEntry(server, args)],
+  [/^(step|plural)\.wait\.(timeout|unheard)$/, ({ up }, { leader }) => leader === `S${up?.leader}`],
+  [
+    /^(step|plural)\.value\.(accepted|chosen)/,
+    ({ paxos }, { value }) => paxos?.up?.accepted?.value === value,
+  ],
 ];
+/** A subject such as "S1, S2, and S3". A short message also matches parts of other sentences. */
+const SERVERS = /^(?:[SA]\d(?:, and |, | and )?)+$/;
+const READERS = CLAIMS.map(([keys, holds]) => ({ read: argumentReader(keys), holds }));
+
+function isFalse(text: string, servers: readonly ServerFrame[]): boolean {
+  return READERS.some(({ read, holds }) =>
+    read(text).some((args) => {
+      const subject = SERVERS.exec(args["host"] ?? args["servers"] ?? "")?.[0] ?? "";
+      const named = servers.filter(({ sid, paxos }) =>
+        subject.includes(paxos?.name ?? serverHost(sid).toUpperCase()),
+      );
+      return !named.every((server) => holds(server, args));
+    }),
+  );
+}
 
 /** The captions that announce a decision too early, name what is not in flight, or are false. */
 export function falseCaptions(pictures: readonly Picture[]): string[] {
   const defects = new Set<string>();
+  let checked = "";
   for (const picture of pictures) {
     const { beat, flights, servers, cursor } = picture;
     if (!beat) continue;
     const text = textOf(picture);
+    const caption = `step ${cursor.position}: ${text}`;
     const isInFlight = ({ id }: { id: string }) => flights.some(({ flight }) => flight.id === id);
     if (beat.sentences.length === 0 && beat.causes && !beat.causes.some(isInFlight))
-      defects.add(`step ${cursor.position} has none of these messages: ${text}`);
+      defects.add(`none of its messages is in flight at ${caption}`);
 
-    for (const [, subject = "", rest = ""] of text.matchAll(
-      /(?:^|\. )((?:[SA]\d(?:, and |, | and )?)+)([^.]*)/g,
-    )) {
-      const named = servers.filter(({ sid, paxos }) =>
-        subject.includes(paxos?.name ?? serverHost(sid).toUpperCase()),
-      );
-      for (const [words, holds] of CLAIMS) {
-        const match = words.exec(rest);
-        if (match && !named.every((server) => holds(server, match[1] ?? "")))
-          defects.add(`false at step ${cursor.position}: ${text}`);
-      }
-    }
+    // A caption stays for many pictures of the same step.
+    if (caption !== checked && isFalse(text, servers)) defects.add(`false at ${caption}`);
+    checked = caption;
   }
   return [...defects];
 }

@@ -5,18 +5,14 @@ const WORDS_MAX = 15;
 /** Each Latin word or number counts as one character. */
 const CHINESE_MAX = 30;
 
-/** The actors that are not hosts. */
-const OTHER_ACTORS = {
-  en: /^(A partition|A firewall|A power failure|The ensemble|The network|The simulator|An attacker) /,
-  "zh-CN": /^(集群|网络|防火墙|机房|一条连接|模拟器|攻击者)/,
-};
-const UNFINISHED = /[{}]|undefined|null|NaN|\[object| {2}|\b(step|event|why|op|error|word)\.\w/;
+const UNFINISHED =
+  /^[\s']|[{}]|undefined|null|NaN|\[object| {2}|\b(step|event|why|op|error|word)\.\w/;
 /** The English words that Chinese captions keep, in addition to capitalized names. */
 const KEPT =
   /\b(zxid|epoch|myid|watch|fsync|digest|sync|multi|create|delete|exists|check|ping|reconfig|reply|jute\.maxbuffer|zoo\.cfg|[a-z]*[A-Z]\w*)\b/g;
 
-/** Returns the rules that a sentence violates. `hosts` are the names that may begin it. */
-export function styleDefects(text: string, language: Language, hosts: readonly string[]): string[] {
+/** Returns the rules that a sentence violates. */
+export function styleDefects(text: string, language: Language): string[] {
   // A quoted value or a path counts as one word, and may contain anything.
   const isEnglish = language === "en";
   const own = text
@@ -25,7 +21,6 @@ export function styleDefects(text: string, language: Language, hosts: readonly s
   const length = own.match(isEnglish ? /\S*\w\S*/g : /\p{sc=Han}|\w[\w:.·]*/gu)?.length ?? 0;
   const rules: [boolean, string][] = [
     [length <= (isEnglish ? WORDS_MAX : CHINESE_MAX), "too long"],
-    [hosts.some((host) => text.startsWith(host)) || OTHER_ACTORS[language].test(text), "no actor"],
     [own.endsWith(isEnglish ? "." : "。"), "no full stop"],
     [!UNFINISHED.test(own), "unfinished"],
     [

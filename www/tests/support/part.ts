@@ -13,6 +13,9 @@ const STRIDE = 10;
 /** The options of a test that is too long for CI. */
 export const LONG: { skip: boolean } = { skip: PART !== "whole" };
 
+/** The options of a single test in `tests/sweeps`, which would otherwise run in both parts. */
+export const ONLY_IN_REST: { skip: boolean } = { skip: PART === "sample" };
+
 /** The seed of the property tests. Only a whole run picks a new one each time. */
 export const PROPERTY_SEED: { seed?: number } = PART === "whole" ? {} : { seed: ROTATION };
 

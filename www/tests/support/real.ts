@@ -13,8 +13,14 @@ export const loadCore = async (): Promise<void> => {
   await (loading ??= readFile(MODULE).then((bytes) => init({ module_or_path: bytes })));
 };
 
+/** Starts a simulator that a test asks directly. `realPort(core)` connects a lab to it. */
+export function launch(): { core: Core; ask: (request: Request) => Done } {
+  const core = Core.forPage();
+  return { core, ask: (request) => core.handle({ v: 1, id: 1, ...request }) as Done };
+}
+
 /** A port whose simulator responds immediately. */
-export function realPort(core = Core.forPage()): Port {
+export function realPort(core = launch().core): Port {
   let receive: (message: FromWorker) => void = () => undefined;
   return {
     send: (request) =>
@@ -28,8 +34,8 @@ export function realPort(core = Core.forPage()): Port {
 
 /** Returns a script action or an exact step as data. */
 export function detailsOf(line: string): ActionDetails {
-  const core = Core.forPage();
-  const { data = "" } = core.handle({ v: 1, id: 1, do: "describe", lines: [line] }) as Done;
+  const { core, ask } = launch();
+  const { data = "" } = ask({ do: "describe", lines: [line] });
   core.free();
   const [details] = JSON.parse(data) as (ActionDetails | null)[];
   if (!details) throw new Error(`invalid action: ${line}`);
@@ -38,8 +44,7 @@ export function detailsOf(line: string): ActionDetails {
 
 /** Plays a script, and returns the frames from its initial state to its last step. */
 export async function playedFrames(played: string, stepsMax = Infinity): Promise<Frame[]> {
-  const core = Core.forPage();
-  const ask = (request: Request): Done => core.handle({ v: 1, id: 1, ...request }) as Done;
+  const { core, ask } = launch();
   const { view, frames } = ask({ do: "open", played });
   const to = Math.min(view.length, stepsMax);
   const rest = ask({ do: "frames", branch: 0, from: 0, to }).frames;

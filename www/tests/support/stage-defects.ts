@@ -10,7 +10,7 @@ import {
 } from "../../src/stage/pieces/marks";
 import { textWidth } from "../../src/stage/pieces/text";
 import { isEqual } from "../../src/ui/cache";
-import { distanceToBox, fitsIn, grown, moved, overlaps } from "../../src/stage/ensemble/geometry";
+import { distanceToBox, fitsIn, grown, moved } from "../../src/stage/ensemble/geometry";
 import { keyEntries, stripItem } from "../../src/stage/ensemble/legend-strip";
 import { isStranded } from "../../src/stage/ensemble/message-forms";
 import { boxAt, placeAt, progressIn } from "../../src/stage/ensemble/message-journeys";
@@ -22,6 +22,7 @@ import { statusOf } from "../../src/stage/ensemble/quorum-status";
 import type { Picture } from "../../src/engine/model/picture/picture";
 import { needsTallStage } from "../../src/lab/band/size";
 import { labelDefects, routeDefects } from "./link-defects";
+import { overlap, overlappingPairs } from "./overlap";
 import { sampledPositions, stepPictureAt, recordOf, type StepPicture } from "./step-pictures";
 
 /** The sizes of a stage that has its logs, as in a story, in sixteenths of a rem. */
@@ -139,17 +140,17 @@ function partDefects(
   parts.forEach(({ key, origin, marks, boxes }, index) => {
     if (!boxes.every((box) => fitsIn(box, area, -0.01))) defects.push(`${key} is clipped`);
     for (const other of parts.slice(index + 1)) {
-      const touching = boxes.some((box) => other.boxes.some((next) => overlaps(box, next)));
+      const touching = boxes.some((box) => other.boxes.some((next) => overlap(box, next)));
       if (touching) defects.push(`${key} overlaps ${other.key}`);
     }
     const texts = textsOf(marks, origin);
-    texts.forEach(({ text, size, box }, at) => {
+    for (const { text, size, box } of texts) {
       if (!boxes.some((outer) => contains(grown(outer, 1), box)))
         defects.push(`"${text}" sticks out of ${key}`);
       if (size * pixelsPerUnit < least - 0.01) defects.push(`"${text}" of ${key} is too small`);
-      const hidden = texts.slice(at + 1).find((other) => overlaps(box, other.box));
-      if (hidden) defects.push(`"${text}" overlaps "${hidden.text}" in ${key}`);
-    });
+    }
+    for (const [first, second] of overlappingPairs(texts))
+      defects.push(`"${first.text}" overlaps "${second.text}" in ${key}`);
   });
   return defects;
 }

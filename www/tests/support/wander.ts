@@ -1,12 +1,16 @@
-// A seeded random user: seeks, injects and repairs faults, undoes and switches branches.
+// The tests' only generator of random runs: as a script, or as a user who acts on an open lab.
+// Some tests name a seed that has found a fault. Drawing in another order changes those runs.
 import type { Lab } from "../../src/engine/model/lab.svelte";
+import type { Picture } from "../../src/engine/model/picture/picture";
 import {
   PAXOS_DEFAULT,
   PAXOS_PRESETS,
   paxosActions,
   paxosScript,
 } from "../../src/engine/model/setups/paxos-presets";
-import { actionsOf, DEFAULT, scriptOf } from "../../src/engine/model/setups/presets";
+import { actionsOf, DEFAULT, SCRIPT_HEADER, scriptOf } from "../../src/engine/model/setups/presets";
+import { writeLines } from "../../src/lab/actions/quick-write";
+import { defined } from "./defined";
 
 export class Dice {
   #state: number;
@@ -70,21 +74,115 @@ export async function wander(lab: Lab, dice: Dice): Promise<void> {
 }
 
 function act(lab: Lab, dice: Dice): Promise<boolean> {
-  const { servers = [], clients = [], flights = [] } = lab.picture ?? {};
-  if (flights.length > 0 && dice.below(3) === 0) {
-    const { flight, held } = dice.one(flights);
-    return lab.edits.step(
-      held ? `release ${flight.lane}` : `${dice.one(["hold", "drop", "deliver"])} ${flight.id}`,
-    );
+  const picture = defined(lab.picture);
+  const step = randomStep(picture, dice, ["hold", "drop", "deliver"]);
+  if (step) return lab.edits.step(step);
+
+  const clients = picture.clients.map(({ name }) => name);
+  return lab.edits.act(randomAction(dice, namesOf(picture), clients));
+}
+
+const namesOf = ({ servers }: Picture): string[] =>
+  servers.map(({ sid, paxos }) => paxos?.name ?? String(sid));
+
+/** In one of three calls, returns a step that acts on a message in flight. */
+function randomStep({ flights }: Picture, dice: Dice, verbs: readonly string[]): string | null {
+  if (flights.length === 0 || dice.below(3) !== 0) return null;
+  const { flight, held } = dice.one(flights);
+  return held ? `release ${flight.lane}` : `${dice.one(verbs)} ${flight.id}`;
+}
+
+/** Returns the lines of an action that free play offers with one click. A step begins with `step`. */
+export function randomClick(lab: Lab, dice: Dice): string[] {
+  const picture = defined(lab.picture);
+  const step = randomStep(picture, dice, ["hold", "drop"]);
+  if (step) return [`step ${step}`];
+
+  const { clients } = picture;
+  const names = namesOf(picture);
+  const leader = picture.ensemble?.leader;
+  const one = leader && dice.below(2) === 0 ? String(leader) : dice.one(names);
+  const other = dice.one(names.filter((name) => name !== one));
+  const faults = [`crash ${one}`, "start all", `partition ${one} from ${other}`, "heal"];
+  if (clients.length === 0) {
+    const proposer = `P${1 + dice.below(2)}`;
+    const prepare = `${proposer}: prepare ${lab.editCount} "v${dice.below(9)}"`;
+    return [
+      dice.one([dice.one(faults), prepare, prepare, `${proposer}: accept`, `${proposer}: accept`]),
+    ];
   }
-  const names = servers.map(({ sid, paxos }) => paxos?.name ?? String(sid));
-  return lab.edits.act(
-    randomAction(
-      dice,
-      names,
-      clients.map(({ name }) => name),
-    ),
-  );
+
+  const client = dice.one(clients);
+  const write = writeLines(client, "/color", picture);
+  const others = [
+    `isolate ${one}`,
+    `pause ${one}`,
+    "resume all",
+    `${client.name}: pause`,
+    `${client.name}: get /color watch`,
+  ];
+  return dice.one([write, [dice.one(faults)], [dice.one([...faults, ...others])]]);
+}
+
+const RECONFIG = "given reconfig on\ngiven skip-acl on";
+const MODES = ["", RECONFIG, "given jitter 8ms", "given observers 1", "given read-only-mode on"];
+/** The generator draws no larger ensemble by itself. */
+const SERVERS_DRAWN_MAX = 5;
+
+type ScriptOptions = {
+  servers?: number;
+  /** The `given` lines. */
+  mode?: string;
+  /** Admits only the actions that match. */
+  only?: RegExp;
+  actions?: number;
+  /** The times that can follow an action, in milliseconds. */
+  waits?: readonly number[];
+};
+
+/** Returns a script in which two clients use an established ensemble. It draws what is not given. */
+export function randomScript(seed: number, options: ScriptOptions = {}): string {
+  const dice = new Dice(seed);
+  const {
+    servers = dice.one([3, 3, 4, SERVERS_DRAWN_MAX]),
+    mode = dice.one(MODES),
+    only = /./,
+    actions = 12,
+    waits = [1, 15, 40, 250, 1000, 4000, 9000],
+  } = options;
+
+  const lines: string[] = [];
+  while (lines.length < actions) {
+    const action = scriptAction(dice, servers, mode);
+    if (only.test(action)) lines.push(`${action}\nadvance ${dice.one(waits)}ms`);
+  }
+  return [
+    SCRIPT_HEADER,
+    `given servers ${servers}`,
+    `given seed ${seed}`,
+    mode,
+    "given established",
+    "c1: connect all timeout 6s",
+    `c2: connect ${servers < 3 ? "2,1" : "3,2"}`,
+    "c1: lock /l",
+    "advance 300ms",
+    ...lines,
+  ].join("\n");
+}
+
+function scriptAction(dice: Dice, servers: number, mode: string): string {
+  const names = Array.from({ length: servers }, (_, index) => String(index + 1));
+  // In a crowd, single links rarely add up to a partition.
+  if (servers > SERVERS_DRAWN_MAX && dice.below(10) === 0) {
+    const last = 1 + dice.below(servers - 1);
+    return `partition 1..${last} from ${last + 1}..${servers}`;
+  }
+  // A torn write fails the script if no write is pending.
+  if (dice.below(10) !== 0)
+    return randomAction(dice, names, ["c1", "c2"]).replace(/^torn-write/, "power-off");
+
+  if (mode === RECONFIG) return `c2: reconfig members ${dice.one(["1,2", "2,3", "1,2,3"])}`;
+  return dice.one([`slow-disk ${dice.one(names)} ${dice.one([7, 600])}s`, "isolate c1 for 7s"]);
 }
 
 /** Returns a fault, a repair or a request. A run without clients is taken for Paxos. */

@@ -4,58 +4,21 @@ import { expect, test } from "vitest";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { freePlayScript } from "../../src/engine/model/setups/free-play";
 import { PAXOS_DEFAULT, paxosScript } from "../../src/engine/model/setups/paxos-presets";
-import { writeLines } from "../../src/lab/actions/quick-write";
 import { transcriptText } from "../../src/lab/export/transcript";
 import { falseCaptions, missedNews, unsteadyCauses } from "../support/beat-defects";
 import { defined } from "../support/defined";
-import { casesOfPart, sweepOf } from "../support/part";
+import { casesOfPart, sweepOf, thinned } from "../support/part";
 import { realPort } from "../support/real";
 import { virtualLab } from "../support/virtual-lab";
-import { Dice } from "../support/wander";
+import { Dice, randomClick } from "../support/wander";
 
 const ACTIONS = 5;
 /** An impatient user acts within this time. */
 const IMPATIENT_MS = 12_000;
 
-/** Holds, releases or drops a message, or else returns the lines of another action. */
-function nextAction(lab: Lab, dice: Dice): string[] {
-  const picture = defined(lab.picture);
-  const { servers, clients, flights } = picture;
-  if (flights.length > 0 && dice.below(3) === 0) {
-    const { flight, held } = dice.one(flights);
-    return [
-      `step ${held ? `release ${flight.lane}` : `${dice.one(["hold", "drop"])} ${flight.id}`}`,
-    ];
-  }
-
-  const names = servers.map(({ sid, paxos }) => paxos?.name ?? String(sid));
-  const leader = picture.ensemble?.leader;
-  const one = leader && dice.below(2) === 0 ? String(leader) : dice.one(names);
-  const other = dice.one(names.filter((name) => name !== one));
-  const faults = [`crash ${one}`, "start all", `partition ${one} from ${other}`, "heal"];
-  if (clients.length === 0) {
-    const proposer = `P${1 + dice.below(2)}`;
-    const prepare = `${proposer}: prepare ${lab.editCount} "v${dice.below(9)}"`;
-    return [
-      dice.one([dice.one(faults), prepare, prepare, `${proposer}: accept`, `${proposer}: accept`]),
-    ];
-  }
-
-  const client = dice.one(clients);
-  const write = writeLines(client, "/color", picture);
-  const others = [
-    `isolate ${one}`,
-    `pause ${one}`,
-    "resume all",
-    `${client.name}: pause`,
-    `${client.name}: get /color watch`,
-  ];
-  return dice.one([write, [dice.one(faults)], [dice.one([...faults, ...others])]]);
-}
-
 const seedsUpTo = (last: number): number[] => Array.from({ length: last }, (_, index) => index + 1);
 /** In seed 146, a server changes its vote again during the beat of its first change. */
-const SEEDS = sweepOf({ short: [...seedsUpTo(30), 146], whole: seedsUpTo(200) });
+const SEEDS = sweepOf({ short: [...thinned(seedsUpTo(30), 8), 146], whole: seedsUpTo(200) });
 
 test.each(casesOfPart(SEEDS))("seed %i", async (seed) => {
   const dice = new Dice(seed);
@@ -68,7 +31,7 @@ test.each(casesOfPart(SEEDS))("seed %i", async (seed) => {
 
   const done = [];
   for (let count = 0; count < ACTIONS; count += 1) {
-    for (const line of nextAction(lab, dice)) {
+    for (const line of randomClick(lab, dice)) {
       done.push(line);
       await (line.startsWith("step ") ? lab.edits.step(line.slice(5)) : lab.edits.act(line));
     }

@@ -3,12 +3,12 @@ import { expect, test } from "vitest";
 
 import { cardOf, LESSONS } from "../../src/course/lesson/catalogue";
 import { checkLesson, SEEDS } from "../../tools/check-lesson";
-import { casesOfPart, sweepOf } from "../support/part";
+import { casesOfPart, sweepOf, thinned } from "../support/part";
 
 /** One problem of each practice is played in any case. */
 const FURTHER_PROBLEMS = sweepOf({ short: 0, whole: SEEDS });
 
-test.each(casesOfPart(LESSONS))(
+test.each(casesOfPart(thinned(LESSONS, 5)))(
   "%s plays to its end, explains its wrong attempts, and takes at most 8 minutes",
   async (id) => {
     const { defects, card } = await checkLesson(id, FURTHER_PROBLEMS);

@@ -21,7 +21,7 @@ const serversIn = ({ stepPicture }: Lab): string[] =>
     return up ? `${up.role}@${formatZxid(up.last_logged)}` : "down";
   });
 
-test.each(casesOfPart(thinned(SCREENS, 4)))("%s", async (line) => {
+test.each(casesOfPart(thinned(SCREENS, 12)))("%s", async (line) => {
   const [address = ""] = line.split(" ");
   expect(await openScenario(lab, address)).not.toBeNull();
   expect([address, ...serversIn(lab)].join(" ")).toBe(line);

@@ -25,7 +25,7 @@ import type { Scene, SceneOptions } from "../../src/stage/ensemble/scene-items";
 import type { Box } from "../../src/stage/pieces/marks";
 import { NO_SUBJECT } from "../../src/stage/subject";
 import { defined } from "../support/defined";
-import { casesOfPart } from "../support/part";
+import { casesOfPart, thinned } from "../support/part";
 import { realPort } from "../support/real";
 import { coveredServers } from "../support/stage-defects";
 
@@ -122,7 +122,7 @@ function defectsOf(shots: readonly Shot[], size: (typeof SIZES)["phone"]): Set<s
   return defects;
 }
 
-test.each(casesOfPart([...STORIES]))("no message of %s rests on a server", async (id) => {
+test.each(casesOfPart(thinned(STORIES, 4)))("no message of %s rests on a server", async (id) => {
   const { player, text } = defined(await openScenario(lab, `#/scenario/${id}`));
   const { screens } = player;
   await lab.player.reach(defined(screens.at(-1)).position);

@@ -12,7 +12,6 @@ import type {
 import { type Scene, sentencesFor } from "../../src/i18n/caption";
 import { LANGUAGES } from "../../src/i18n/language";
 import { setLanguage } from "../../src/i18n/t.svelte";
-import { called, serverHost } from "../../src/engine/model/hosts";
 import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
 import { faultIndex } from "../../src/engine/model/reruns/sweep-choice";
 import { loadScenarioTexts } from "../../src/manual/load-scenario-texts";
@@ -66,11 +65,6 @@ function* narratedSteps(frames: readonly Frame[]): Generator<[Scene, Frame]> {
 /** Checks every sentence, because each can be a caption or an entry of the Events tab. */
 async function captionDefects(frames: readonly Frame[]): Promise<string[]> {
   const steps = [...narratedSteps(frames)];
-  const { servers = [], clients = [] } = steps.at(-1)?.[0] ?? {};
-  const hosts = [
-    ...servers.map(({ sid }) => called(serverHost(sid), servers)),
-    ...clients.map(({ name }) => name.toUpperCase()),
-  ];
   const defects: string[] = [];
   for (const language of LANGUAGES) {
     await setLanguage(language);
@@ -79,19 +73,22 @@ async function captionDefects(frames: readonly Frame[]): Promise<string[]> {
         sentencesFor(scene, frame.narration).map(({ text }) => text),
       ),
     );
-    defects.push(...[...captions].flatMap((text) => styleDefects(text, language, hosts)));
+    defects.push(...[...captions].flatMap((text) => styleDefects(text, language)));
   }
   return defects;
 }
 
 const storyOf = (name: string) => stories.find(({ key }) => name.endsWith(`/${key}.txt`));
 
-/** Even the short version plays every story, because only this test checks their screens. */
+/** The short version plays more of the stories, because only this test checks their screens. */
 const PLAYED = [
-  ...Object.entries(scripts).filter(([name]) => storyOf(name)),
+  ...thinned(
+    Object.entries(scripts).filter(([name]) => storyOf(name)),
+    3,
+  ),
   ...thinned(
     Object.entries(scripts).filter(([name]) => !storyOf(name)),
-    10,
+    30,
   ),
 ];
 

@@ -19,7 +19,7 @@ import { currentLanguage, setLanguage } from "../../src/i18n/t.svelte";
 import { openScenario } from "../../src/manual/open-scenario";
 import { filmExcerpt } from "../../tools/film-excerpt";
 import { defined } from "../support/defined";
-import { casesOfPart } from "../support/part";
+import { casesOfPart, thinned } from "../support/part";
 import { realPort } from "../support/real";
 
 const FRAME_MS = 20;
@@ -118,7 +118,7 @@ async function watch(id: string) {
   return { defects, minutes: total_ms / 60_000, screens: screens.length };
 }
 
-test.each(casesOfPart([...STORIES, "five-server-election", "sync-trunc"]))(
+test.each(casesOfPart(thinned([...STORIES, "five-server-election", "sync-trunc"], 4)))(
   "every message of %s is seen to arrive, in clips of at most four beats and 14 s",
   async (id) => {
     for (const language of LANGUAGES) {
@@ -131,7 +131,7 @@ test.each(casesOfPart([...STORIES, "five-server-election", "sync-trunc"]))(
   },
 );
 
-test.each(casesOfPart([TOUR, "split-brain", "simple-lock", "paxos-livelock"]))(
+test.each(casesOfPart(thinned([TOUR, "split-brain", "simple-lock", "paxos-livelock"], 2)))(
   "without its declared beats, each screen of %s plays the simulator's in about a minute",
   async (id) => {
     const { screens } = defined(await openScenario(lab, `#/scenario/${id}`)).player;

@@ -22,10 +22,11 @@ import { messageName } from "../../src/stage/pieces/message";
 import { textWidth } from "../../src/stage/pieces/text";
 import { isEqual } from "../../src/ui/cache";
 import { defined } from "../support/defined";
-import { casesOfPart } from "../support/part";
+import { casesOfPart, ONLY_IN_REST, thinned } from "../support/part";
 import { realPort } from "../support/real";
 import { textsOf } from "../support/stage-defects";
 import { DEVICES, type Film, filmsOf, type Shot } from "../support/story-shots";
+import { argumentReader, saying } from "../support/wording";
 
 const lab = new Lab(realPort());
 
@@ -91,18 +92,53 @@ function* movementDefects(film: Film): Generator<string> {
   }
 }
 
-/** A count as its server states it, such as "S3 counts 2 of 3 votes for S3: a quorum". */
-type DrawnCount = { owner: number; have: number; of: string; isQuorum: boolean; step: number };
+/** A count as its server states it. `of` tells the counts of one server apart. */
+type DrawnCount = {
+  owner: number;
+  have: number;
+  of: string;
+  /** Is set in a count of votes. */
+  candidate: string | undefined;
+  isQuorum: boolean;
+  step: number;
+};
+
+const COUNTED = [
+  "votes",
+  "anyVotes",
+  "acks",
+  "acks.first",
+  "reports",
+  "promises",
+  "synced",
+] as const;
+const COUNT_READERS = COUNTED.map((kind) => ({
+  kind,
+  read: argumentReader(`stage.count.${kind}`, {
+    have: /\d+/,
+    ...(kind === "votes" && { candidate: /S\d/ }),
+    ...(kind.startsWith("acks") && { zxid: /\d+:\d+/ }),
+  }),
+}));
+const IS_QUORUM = saying("stage.count.enough");
+
+function readCount(statement: string): Omit<DrawnCount, "owner" | "step"> | undefined {
+  for (const { kind, read } of COUNT_READERS) {
+    const [args] = read(statement);
+    if (!args) continue;
+    const { have, candidate, zxid } = args;
+    const of = kind.startsWith("acks") ? `ACKs for ${zxid}` : `${kind} ${candidate ?? ""}`.trim();
+    return { have: Number(have), of, candidate, isQuorum: IS_QUORUM.test(statement) };
+  }
+  return undefined;
+}
 
 function countsOf({ view, scene, picture }: Shot): DrawnCount[] {
   if (view !== "servers") return [];
   return scene.hosts.flatMap(({ key, statements = [] }) =>
     statements.flatMap((statement) => {
-      const [, have, of] = /(\d+) of \d+ (.+?)(?:: |$)/.exec(statement) ?? [];
-      if (!of) return [];
-      const isQuorum = statement.endsWith(": a quorum");
-      const step = picture.cursor.position;
-      return { owner: defined(sidOf(key)), have: Number(have), of, isQuorum, step };
+      const count = readCount(statement);
+      return count ? { ...count, owner: defined(sidOf(key)), step: picture.cursor.position } : [];
     }),
   );
 }
@@ -124,10 +160,10 @@ function* countDefects({ record, before, frames, after }: Film): Generator<strin
       yield `S${owner}'s ${of} fall from ${earlier.have} to ${have}`;
     last.set(`${owner} ${of}`, count);
 
-    if (!of.startsWith("votes")) continue;
-    if (of !== `votes for S${owner}`) yield `S${owner} counts ${of}`;
+    if (!/votes/i.test(of)) continue;
+    if (count.candidate !== `S${owner}`) yield `S${owner} counts ${of}`;
     if (count.isQuorum && !leadsLater(record, count))
-      yield `S${owner} has a quorum, and is not elected`;
+      yield `S${owner} is not elected despite its quorum`;
   }
 }
 
@@ -265,10 +301,13 @@ function* entryDefects({ after }: Film): Generator<string> {
   }
 }
 
-test.each(casesOfPart(STORIES))("%s keeps its set, and draws what it says", async (id) => {
+/** Checks a story on each device, and returns its films on the first. */
+async function checkStory(id: string): Promise<Film[]> {
   const defects: string[] = [];
+  const filmed: Film[][] = [];
   for (const [name, device] of Object.entries(DEVICES)) {
     const films = await filmsOf(lab, id, device);
+    filmed.push(films);
     expect(films.length).toBeGreaterThan(1);
     for (const film of films) {
       const found = [
@@ -283,14 +322,28 @@ test.each(casesOfPart(STORIES))("%s keeps its set, and draws what it says", asyn
     }
   }
   expect([...new Set(defects)]).toEqual([]);
-});
+  return defined(filmed[0]);
+}
 
-test("the tour shows S3's votes rise to a quorum, and no other count of votes", async () => {
-  const films = await filmsOf(lab, TOUR, DEVICES["1366x768"]);
-  const counts = films
-    .slice(0, 2)
-    .flatMap(({ before, frames }) => [before, ...frames])
-    .flatMap(countsOf)
-    .map(({ owner, have, of }) => `S${owner}: ${have} ${of}`);
-  expect([...new Set(counts)]).toEqual([1, 2, 3].map((have) => `S3: ${have} votes for S3`));
-});
+const OTHER_STORIES = STORIES.filter((id) => id !== TOUR);
+
+test.each(casesOfPart(thinned(OTHER_STORIES, 8)))(
+  "%s keeps its set, and draws what it says",
+  async (id) => {
+    await checkStory(id);
+  },
+);
+
+test(
+  "so does the tour, in which S3's votes rise to a quorum, and no other votes are counted",
+  ONLY_IN_REST,
+  async () => {
+    const films = await checkStory(TOUR);
+    const counts = films
+      .slice(0, 2)
+      .flatMap(({ before, frames }) => [before, ...frames])
+      .flatMap(countsOf)
+      .map(({ owner, have, of }) => `S${owner}: ${have} ${of}`);
+    expect([...new Set(counts)]).toEqual([1, 2, 3].map((have) => `S3: ${have} votes S3`));
+  },
+);

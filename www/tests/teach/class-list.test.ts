@@ -10,6 +10,7 @@ import { xlsxOf, xlsxOfTable, zipOf } from "../support/archives";
 import { defined } from "../support/defined";
 import { addFile, codeFor, HOMEWORK, markPage } from "../support/marking-page";
 import { openTab } from "../support/tabs";
+import { said } from "../support/wording";
 
 beforeEach(() => {
   openTab();
@@ -166,7 +167,7 @@ describe("a doubtful mark", () => {
       ["202301010100", 1],
       ["202301010101", 2],
     ]);
-    expect(describeDefects(rows)).toEqual([expect.stringContaining("rounded")]);
+    expect(describeDefects(rows)).toEqual([said("rows.rounded")]);
   });
 
   test.each([
@@ -200,6 +201,6 @@ describe("a doubtful mark", () => {
     const { ledger, results } = await markPage([...rowsOf(ada), ...roster]);
     expect(results).toMatchObject([{ member: { id: "1001", name: "" }, total: 2, remarks: [] }]);
     expect(classListsOf(ledger, results)).toEqual([]);
-    expect(describeDefects(roster)).toEqual([expect.stringContaining("side by side")]);
+    expect(describeDefects(roster)).toEqual([said("rows.sideBySide")]);
   });
 });

@@ -10,6 +10,7 @@ import { readSubmissions } from "../../src/teach/marking/read-submissions";
 import { loadReassignments, NO_STUDENT, reassign } from "../../src/teach/marking/reassignments";
 import type { Submission } from "../../src/teach/marking/submissions";
 import { encodeHandIn } from "../../src/teach/playlist/hand-in-code";
+import { t } from "../../src/i18n/t.svelte";
 import { xlsxOfTable, zipOf } from "../support/archives";
 import { defined } from "../support/defined";
 import { openTab } from "../support/tabs";
@@ -100,7 +101,12 @@ describe("a row that disagrees with its code", () => {
     );
     expect(classOf(rows).map(({ remarks }) => remarks)).toEqual([
       [],
-      ["The code in line 2 (s1002 · Bob Stone) was made as “S1001 Bob”."],
+      [
+        t("mark.mismatch", {
+          row: `${t("rows.line", { line: 2 })} (s1002 · Bob Stone)`,
+          student: "S1001 Bob",
+        }),
+      ],
     ]);
   });
 });

@@ -19,6 +19,7 @@ import { zipOf } from "../support/archives";
 import { defined } from "../support/defined";
 import { addFile, codeFor, HOMEWORK, markPage, problem } from "../support/marking-page";
 import { openTab, switchTo } from "../support/tabs";
+import { said, saying } from "../support/wording";
 
 beforeEach(() => {
   openTab();
@@ -64,7 +65,7 @@ describe("an edited assignment", () => {
     rememberAssigned(OTHER);
     const rows = classOf(OTHER);
     const { assignments, results } = await markPage(rows);
-    expect(results.flatMap(({ remarks }) => remarks).join()).toContain("in another table");
+    expect(results.flatMap(({ remarks }) => remarks).join()).toMatch(saying("mark.otherTable"));
     markTogether(assignments.flat());
     expect((await markPage(rows)).totals).toEqual({ 1001: 2, 1002: 1 });
     markTogether(defined(assignments[0]));
@@ -85,7 +86,7 @@ describe("an edited assignment", () => {
     const { results } = await markPage([...rowsOf(`Id,Code\n1001,${FIRST}\n1002,`), ...late]);
     expect(results.find(({ member }) => member.id === id)).toMatchObject({
       needsCheck: true,
-      remarks: [expect.stringContaining("late.txt is for another version")],
+      remarks: [said("mark.unknownVersion", { row: "late.txt" })],
     });
   });
 });
@@ -102,7 +103,7 @@ describe("of two attempts", () => {
     for (const order of [lines, [...lines].reverse()]) {
       const { results } = await markPage(rowsOf([`Id,${column},Code`, ...order].join("\n")));
       expect(results).toMatchObject([
-        { total: 1, remarks: [expect.stringMatching(/earlier one.*2\/5/)] },
+        { total: 1, remarks: [said("mark.earlier", { points: "2/5" })] },
       ]);
     }
   });
@@ -119,7 +120,7 @@ describe("of two attempts", () => {
   test("the teacher chooses one if their order is unknown", async () => {
     const rows = rowsOf(`${FIRST}\n${SECOND}`);
     const { member, needsCheck, remarks } = defined((await markPage(rows)).results[0]);
-    expect([needsCheck, remarks]).toEqual([true, [expect.stringContaining("do not show which")]]);
+    expect([needsCheck, remarks]).toEqual([true, [said("mark.undated")]]);
     for (const [at, submission] of member.submissions.entries()) {
       reassign(submission, defined(member.keys[0]));
       expect((await markPage(rows)).results).toMatchObject([{ total: 2 - at, needsCheck: false }]);
@@ -163,7 +164,7 @@ describe("a saved marking", () => {
       new File([await zipOf({ "1002/a.json": file })], "c.zip"),
     ]);
     expect(markings).toEqual([]);
-    expect(errors).toEqual([expect.stringContaining("damaged"), expect.stringContaining("newer")]);
+    expect(errors).toEqual([said("mark.file.damaged"), said("mark.file.newer")]);
     expect(rows).toMatchObject([{ findings: [{ is: "nestedMarking" }] }]);
   });
 });

@@ -34,12 +34,14 @@ import {
 import { AnswerSheet } from "../../src/teach/playlist/answer-sheet";
 import { VariantSolver } from "../../src/teach/playlist/variant-solver";
 import { asVersionOf } from "../../src/teach/playlist/versions";
+import { t } from "../../src/i18n/t.svelte";
 import released from "../../../tests/released/23c4f9b2/assignments.json";
 import { defined } from "../support/defined";
 import { problem } from "../support/marking-page";
 import { realPort } from "../support/real";
 import { reportOfText } from "../support/report";
 import { openTab } from "../support/tabs";
+import { said } from "../support/wording";
 
 await loadReadyTexts();
 
@@ -110,7 +112,9 @@ test("the CSV names copies and open items, and keeps what students wrote as text
   const [, row] = formatCsv(report).split("\r\n");
   expect(row).toContain(`"A1","'=1+1",,9.5,2.5,0,0,0.2,,,`);
   expect(row).toContain('"</script><img onerror=""x"">"');
-  expect(row).toContain(`"The same code is also in =a.csv, line 2 (B2).","3","5","'=a.csv, line 1`);
+  const place = (line: number): string => t("rows.fileRow", { file: "=a.csv", line });
+  const remark = t("mark.copied", { rows: `${place(2)} (B2)` });
+  expect(row).toContain(`"${remark}","3","5","'${place(1)}`);
 });
 
 test("the CSV has every student of the list, and written answers under Answer", async () => {
@@ -118,11 +122,25 @@ test("the CSV has every student of the list, and written answers under Answer", 
   const code = encodeHandIn(sheet.handIn);
   const list = `Id,Code\nA1,${code}\nB2,${code}\nC3,`;
   const [head = [], ...rows] = reportOfText(list, PLAYLIST, sheet.variants);
-  const names = ["Student id", "Total", "Answer 5", "Reason 5", "Remarks"];
+  const names = [
+    t("assignment.id"),
+    t("mark.total"),
+    t("mark.column.given", { number: 5 }),
+    t("mark.column.reason", { number: 5 }),
+    t("mark.remarks"),
+  ];
   expect(rows.map((row) => names.map((name) => row[head.indexOf(name)]))).toEqual([
-    ["A1", null, "because", "", "The same code is also in line 3 (B2)."],
-    ["B2", null, "", "", expect.stringContaining("The same code as in line 2 (A1)")],
-    ["C3", null, "", "", "No code."],
+    ["A1", null, "because", "", t("mark.copied", { rows: `${t("rows.line", { line: 3 })} (B2)` })],
+    [
+      "B2",
+      null,
+      "",
+      "",
+      said(/^rows\.(repeated|copied|shared)\.about$/, {
+        rows: `${t("rows.line", { line: 2 })} (A1)`,
+      }),
+    ],
+    ["C3", null, "", "", t("mark.noCode")],
   ]);
 });
 

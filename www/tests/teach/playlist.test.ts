@@ -34,11 +34,13 @@ import {
 import { AnswerSheet } from "../../src/teach/playlist/answer-sheet";
 import { type Question, VariantSolver } from "../../src/teach/playlist/variant-solver";
 import { TOPICS } from "../../src/course/problem/topics";
+import { t } from "../../src/i18n/t.svelte";
 import { findHandIns } from "../support/codes";
 import { reportOfText } from "../support/report";
 import { defined } from "../support/defined";
 import { realPort } from "../support/real";
 import { fillStorage, openTab } from "../support/tabs";
+import { saying } from "../support/wording";
 
 const STUDENTS = Number(process.env["STUDENTS"] ?? 4);
 
@@ -103,7 +105,9 @@ describe("a code", () => {
 
   test("in an oversized file is not read", async () => {
     const file = { size: 50e6, arrayBuffer: expect.unreachable } as unknown as File;
-    expect((await readFiles([file])).errors.join()).toContain("larger than 2 MiB");
+    expect((await readFiles([file])).errors.join()).toMatch(
+      saying(/input\.too-large$/, { max: 2 }),
+    );
   });
 });
 
@@ -205,7 +209,7 @@ test("a reason cannot change after the answer, and a later one is marked as late
   }
   const marked = markStudent(defined(findHandIns(encodeHandIn(sheet.handIn)).values[0]), variants);
   const reasons = marked.items.map(({ answer }) => answer.reason);
-  expect(reasons).toEqual(["before", "(written afterwards) after"]);
+  expect(reasons).toEqual(["before", t("mark.late", { reason: "after" })]);
 });
 
 test("the many decisions of a drill do not crowd out another item's mistake", async () => {
@@ -235,7 +239,7 @@ test("only a first answer counts, and an answer to another version is not marked
   });
   const [head = [], row] = reportOfText(encodeHandIn(answered("other")), playlist, variants);
   expect(row?.slice(0, 5)).toEqual(["A1", "", null, 1, null]);
-  expect(row?.[head.indexOf("Remarks")]).toContain("Cannot mark item 1");
+  expect(row?.[head.indexOf(t("mark.remarks"))]).toMatch(saying("mark.changed", { items: 1 }));
 });
 
 test("an empty answer gets its point if the value is empty", () => {

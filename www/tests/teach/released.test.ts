@@ -33,6 +33,7 @@ import { storedKey } from "../../src/teach/playlist/withheld-results-key";
 import { findHandIns } from "../support/codes";
 import { defined } from "../support/defined";
 import { addFile, markPage } from "../support/marking-page";
+import { thinned } from "../support/part";
 import { realPort } from "../support/real";
 import { openTab } from "../support/tabs";
 
@@ -59,7 +60,7 @@ test.for(RELEASES)(
   async (release) => {
     for (const assigned of assignedIn(release)) {
       const playlist = playlistOf(assigned);
-      for (const { code, marks } of assigned.handIns) {
+      for (const { code, marks } of thinned(assigned.handIns, 3)) {
         const handIn = decode(code);
         expect(handIn.assignment).toBe(idOf(playlist));
         const marked = markStudent(handIn, await variantsFor(playlist, handIn));

@@ -14,8 +14,10 @@ import {
 import { type Row, rowsOf } from "../../src/teach/marking/find-codes-in-rows";
 import { encodeHandIn } from "../../src/teach/playlist/hand-in-code";
 import { addressOf } from "../../src/teach/playlist/playlist-format";
+import { t } from "../../src/i18n/t.svelte";
 import { docxOf, xlsxOf, zipOf } from "../support/archives";
 import { chooseEncodings } from "../support/encodings";
+import { said } from "../support/wording";
 
 const codeOf = (student: string, name = ""): string =>
   encodeHandIn({
@@ -263,7 +265,7 @@ describe("an export", () => {
     test("if it is a class list with a NUL byte, which the remark names", async () => {
       const list = `id,name,code\n007,Ada\0 Lovelace,${ADA}\n`;
       expect(await summarizeFile(list, "a.csv")).toEqual(["a.csv: binary"]);
-      expect(explainStatus("binary", [])).toContain("NUL byte");
+      expect(explainStatus("binary", [])).toContain(t("rows.binary.about"));
     });
 
     test("if it has too many bytes", async () => {
@@ -292,7 +294,10 @@ describe("a file that is not Unicode", () => {
     const { rows, notes } = await readSubmissions(lists);
     expect(rows.map(({ cells }) => cells[1])).toEqual(["Name", "李明", "Name", "李明"]);
     expect(asked).toEqual(["a.csv", "b.csv"]);
-    expect(notes).toEqual(["Read as GBK: a.csv.", "Read as Big5: b.csv."]);
+    expect(notes).toEqual([
+      t("mark.encoding", { encoding: "GBK", files: "a.csv" }),
+      t("mark.encoding", { encoding: "Big5", files: "b.csv" }),
+    ]);
   });
 
   test("needs no question for its code, and shares one with the other hand-ins", async () => {
@@ -309,7 +314,7 @@ describe("a file that is not Unicode", () => {
   test("is left out if no encoding is chosen", async () => {
     chooseEncodings(null);
     const { rows, errors } = await readSubmissions([listOf(LI_MING_IN_BIG5, "a.csv")]);
-    expect([rows, errors]).toEqual([[], [expect.stringContaining("no encoding was chosen")]]);
+    expect([rows, errors]).toEqual([[], [expect.stringContaining(t("input.no-encoding"))]]);
   });
 });
 
@@ -318,7 +323,7 @@ describe("an archive", () => {
     rows: [],
     markings: [],
     notes: [],
-    errors: [expect.stringContaining("256 MiB unpacked")],
+    errors: [said("rows.refused", { size: 256 })],
   };
 
   /** Returns an archive of 1 MiB whose directory claims another size. */

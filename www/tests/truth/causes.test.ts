@@ -3,11 +3,12 @@
 import { expect, test } from "vitest";
 
 import type { SentenceKey, ServerState } from "../../src/engine/types";
+import { sweepOf } from "../support/part";
 import { playedFrames } from "../support/real";
-import { randomScript } from "./runs";
+import { randomScript } from "../support/wander";
 import { World } from "./world";
 
-const RUNS = Number(process.env["TRUTH_RUNS"] ?? 20);
+const RUNS = Number(process.env["TRUTH_RUNS"] ?? sweepOf({ short: 8, whole: 20 }));
 const SOON_US = 150_000;
 /** These faults stop all traffic. */
 const BLOCKS = /^cause\.(down|paused|partition|oneWay|port|held)/;

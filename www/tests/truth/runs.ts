@@ -5,13 +5,11 @@ import { writeLines } from "../../src/lab/actions/quick-write";
 import { DOOR_SCRIPT } from "../../src/lab/toy/run";
 import { COLOR_PATH, COLORS } from "../../src/engine/model/picture/value-colors";
 import { Lab } from "../../src/engine/model/lab.svelte";
-import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import { realPort } from "../support/real";
 import { pictureOf } from "../support/scripted";
-import { Dice, randomAction } from "../support/wander";
+import { Dice } from "../support/wander";
 
 const LESSONS = new URL("../../../lessons/", import.meta.url);
-const RECONFIG = "given reconfig on\ngiven skip-acl on";
 
 /** The lessons, scenarios and challenges, by file name. */
 export const shippedScripts = (): [string, string][] =>
@@ -19,41 +17,6 @@ export const shippedScripts = (): [string, string][] =>
     .filter((name) => name.endsWith(".txt") && !name.endsWith("practice.txt"))
     .sort()
     .map((name) => [name, readFileSync(new URL(name, LESSONS), "utf8")]);
-
-export function randomScript(seed: number): string {
-  const dice = new Dice(seed);
-  const servers = ["1", "2", "3", "4", "5"].slice(0, dice.one([3, 3, 4, 5]));
-  const mode = dice.one([
-    "",
-    RECONFIG,
-    "given jitter 8ms",
-    "given observers 1",
-    "given read-only-mode on",
-  ]);
-  const rareAction = () =>
-    mode === RECONFIG
-      ? `c2: reconfig members ${dice.one(["1,2", "2,3", "1,2,3"])}`
-      : dice.one([`slow-disk ${dice.one(servers)} ${dice.one([7, 600])}s`, "isolate c1 for 7s"]);
-  const actions = Array.from({ length: 12 }, () => [
-    // A torn write fails the script if no write is pending.
-    dice.below(10) === 0
-      ? rareAction()
-      : randomAction(dice, servers, ["c1", "c2"]).replace(/^torn-write/, "power-off"),
-    `advance ${dice.one([1, 15, 40, 250, 1000, 4000, 9000])}ms`,
-  ]);
-  return [
-    SCRIPT_HEADER,
-    `given servers ${servers.length}`,
-    `given seed ${seed}`,
-    mode,
-    "given established",
-    "c1: connect all timeout 6s",
-    "c2: connect 3,2",
-    "c1: lock /l",
-    "advance 300ms",
-    ...actions.flat(),
-  ].join("\n");
-}
 
 /** Plays as a visitor of the front door. `visit` gets the server that an action brings back. */
 export async function playAtDoor(
