@@ -32,16 +32,11 @@ impl TypeVisitor for Declarations {
 }
 
 #[test]
-fn the_types_of_the_page_are_up_to_date() {
+fn the_types_of_the_page_are_pinned() {
     let mut declarations = Declarations::default();
     declarations.visit::<Summary>();
     declarations.visit::<Row>();
     declarations.visit::<Moment>();
     let fresh = HEADER.to_owned() + &String::from_iter(declarations.0.into_values());
-
-    if std::env::var_os("REWRITE").is_some() {
-        std::fs::write(PATH, &fresh).expect("cannot write types.ts");
-    }
-    let found = std::fs::read_to_string(PATH).unwrap_or_default();
-    assert!(found == fresh, "www/src/real/logs/types.ts is out of date: rerun with REWRITE=1");
+    zablab_cli::testing::pinned::check_file(PATH, &fresh);
 }

@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn command_reference_is_up_to_date() {
+    fn command_reference_is_pinned() {
         testing::check_reference("zablab", &testing::render_reference(&Cli::command(), &OVERVIEW));
     }
 

@@ -425,13 +425,8 @@ impl TypeScriptFile {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn typescript_types_are_up_to_date() {
+    fn typescript_types_are_pinned() {
         let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../www/src/engine/types.ts");
-        let fresh = super::types();
-        if std::env::var_os("REWRITE").is_some() {
-            std::fs::write(path, &fresh).expect("cannot write types.ts");
-        }
-        let found = std::fs::read_to_string(path).unwrap_or_default();
-        assert!(found == fresh, "www/src/engine/types.ts is out of date: rerun with REWRITE=1");
+        zablab_cli::testing::pinned::check_file(path, &super::types());
     }
 }

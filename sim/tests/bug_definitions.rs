@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 use std::fmt::Debug;
-use std::fs;
 use std::path::Path;
 
 use serde_json::{Map, Value, json};
+use zablab_cli::testing::pinned;
 use zablab_core::injected_bugs::{Bug, Definition, Detection, Origin, Subject};
 
 use crate::support::{list, read, repository};
@@ -24,7 +24,7 @@ fn ids_are_unique_and_ordered() {
 }
 
 #[test]
-fn generated_file_is_up_to_date() {
+fn generated_file_is_pinned() {
     let subjects: BTreeSet<Subject> = Bug::ALL.iter().map(|bug| bug.definition().subject).collect();
     let subjects: Value = subjects.iter().map(variant_name).collect();
     let rows = Bug::ALL.iter().map(|bug| (bug.id().to_owned(), row(bug.definition())));
@@ -37,11 +37,7 @@ fn generated_file_is_up_to_date() {
     ]
     .join("\n");
 
-    let path = repository("www/src/engine/bug-definitions.ts");
-    if std::env::var_os("REWRITE").is_some() {
-        fs::write(&path, &fresh).expect("the file is writable");
-    }
-    assert!(read(&path) == fresh, "{} is outdated; run with REWRITE=1", path.display());
+    pinned::check_file(repository("www/src/engine/bug-definitions.ts"), &fresh);
 }
 
 /// Orders ids by their number, and then by their suffix.

@@ -43,13 +43,17 @@ fn rewind(run: RecordedRun, core: &str) -> RecordedRun {
 #[test]
 fn a_link_is_rerun_only_if_it_meets_a_corrected_fault() {
     let releases = ["1ab33d82", "56064f86", "ba346efe", "4fcefbd7"];
-    for (name, stored, is_affected) in releases.map(runs).concat() {
+    for (index, (name, stored, is_affected)) in (0..).zip(releases.map(runs).concat()) {
+        let converted = rerun::convert_run(&stored);
+        assert_eq!(converted.is_some(), is_affected, "{name}");
+        assert_eq!(outline(converted.as_ref().unwrap_or(&stored)), outline(&stored), "{name}");
+        if !crate::sweep::includes(index) {
+            continue;
+        }
+
         assert_eq!(runs::open(&stored).expect("the run opens").same, !is_affected, "{name}");
         let (mut lab, done) = open_link(&stored);
         assert_eq!(says_rerun(&done), is_affected, "{name}");
-
-        let converted = rerun::convert_run(&stored);
-        assert_eq!(outline(converted.as_ref().unwrap_or(&stored)), outline(&stored), "{name}");
 
         // Once saved again, it is an ordinary run.
         let (_, again) = open_link(&export_run(&mut lab));

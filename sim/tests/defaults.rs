@@ -154,7 +154,7 @@ fn standalone_data_is_not_overwritten() {
 
 #[test]
 fn standalone_data_survives_any_timing_of_the_start() {
-    for seed in 1..=200 {
+    for seed in crate::sweep::few_seeds(200).map(|index| index + 1) {
         let script = format!(
             "zablab script 2
             given servers 3

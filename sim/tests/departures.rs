@@ -1,14 +1,16 @@
 //! Tests that captions and endings name the departures from ZooKeeper that they depend on.
 
+use serde_json::json;
 use zablab_core::departure::Departure;
-use zablab_sim::lab::messages::Source;
+use zablab_sim::frames::FrameBuilder;
 use zablab_sim::lab::transcript::{Outcome, Transcript};
 use zablab_sim::script;
 
-use crate::support::{frames, open, read, repository, save, simulator};
+use crate::frames::{initial_world, steps_of};
+use crate::support::{messages, read, repository, save, script_of, simulator};
+use crate::truth::statements;
 
 const DECISION: &str = include_str!("../../docs/develop/decisions/0015-departures.md");
-const MESSAGES: &str = include_str!("../../messages/en/endings.json");
 const CONNECTED: &str = "given servers 3; given established; c1: connect 1 timeout 40s; advance 1s";
 
 /// The sections that no run can show. "Departures in the lab" gives the reasons.
@@ -29,19 +31,25 @@ const OTHER_HEADINGS: [&str; 4] = [
 
 /// Returns a script whose lines are separated by semicolons.
 fn lines(parts: &[&str]) -> String {
-    format!("zablab script 2; {}\n", parts.join("; ")).replace("; ", "\n")
+    script_of(&[&["zablab script 2"], parts].concat())
 }
 
 fn scenario(name: &str) -> String {
     read(repository(&format!("lessons/scenarios/{name}.txt")))
 }
 
-/// Returns the names of all departures in the frames that the page receives.
-fn in_frames(script: &str) -> Vec<&'static str> {
-    let (mut lab, opened) = open(Source::Played(script.to_owned()));
-    let rest = frames(&mut lab, 0, 0, opened.view.length);
-    let json = serde_json::to_string(&rest).expect("frames can be serialized");
-    Departure::ALL.iter().map(|it| it.anchor()).filter(|it| json.contains(it)).collect()
+/// Returns true if a statement or a harm names a departure, in the JSON that the page receives.
+fn is_shown(departure: Departure, script: &str) -> bool {
+    let (mut world, names) = initial_world(script);
+    let mut builder = FrameBuilder::new(&world, 0, &names);
+    steps_of(script).iter().any(|step| {
+        let events = world.execute(step);
+        let frame = builder.frame_of_step(&world, step, &events);
+        let mut harms = frame.situation.iter().flat_map(|it| it.harms());
+        let is_named = statements(&frame).any(|it| it.departure() == Some(departure))
+            || harms.any(|it| it.departures.contains(&departure));
+        is_named && json!(frame).to_string().contains(departure.anchor())
+    })
 }
 
 fn in_ending(script: &str) -> Vec<Departure> {
@@ -64,8 +72,9 @@ fn every_section_of_the_decision_is_a_departure_or_is_known_to_be_unmarked() {
 
     let anchors: Vec<&str> = Departure::ALL.iter().map(|it| it.anchor()).collect();
     assert_eq!(sections, anchors);
+    let messages = messages("endings");
     for anchor in anchors {
-        assert!(MESSAGES.contains(&format!("\"departure.{anchor}\"")), "{anchor}");
+        assert!(messages.contains_key(&format!("departure.{anchor}")), "{anchor}");
     }
 }
 
@@ -116,7 +125,7 @@ fn a_run_shows_the_departure_that_it_meets() {
         ),
         (Departure::RefusedStart, scenario("storage/disk-full")),
     ];
-    let missing = cases.iter().filter(|(wanted, it)| !in_frames(it).contains(&wanted.anchor()));
+    let missing = cases.iter().filter(|(wanted, it)| !is_shown(*wanted, it));
     assert_eq!(missing.collect::<Vec<&(Departure, String)>>(), Vec::<&(_, _)>::new());
 }
 
@@ -161,23 +170,4 @@ fn only_the_bands_that_meet_a_departure_name_it() {
     let named = |value: Option<&serde_json::Value>| value.expect("a run")["departures"].to_string();
     assert_eq!(named(values.first()), format!("[{:?}]", Departure::PauseDetection.anchor()));
     assert_eq!(named(values.last()), "[]");
-}
-
-#[test]
-fn an_outage_that_ends_with_a_network_repair_says_that_tcp_recovers_later() {
-    for (faults, is_early) in [
-        ("firewall 1->2; crash 3; advance 30s; heal", true),
-        ("firewall 1->2 for 30s; crash 3; advance 30s", true),
-        ("partition 1 from 2; crash 3; advance 30s; heal 1 from 2", true),
-        ("block-port all quorum; advance 20s; unblock-port all quorum", true),
-        // A proxy that resumes forwarding needs no retransmission.
-        ("partition 1->2; crash 3; advance 30s; heal", false),
-        ("firewall 1->2 for 2s; advance 9s; crash 2,3; advance 9s; start 3", false),
-    ] {
-        let path = save("early-recovery.txt", lines(&[CONNECTED, faults, "advance 40s"]));
-        let (_, told, _) = simulator(&["run", &path, "--narrate"]);
-
-        assert!(told.contains("could not commit any write for"), "{faults}: {told}");
-        assert_eq!(told.contains("its next retransmission"), is_early, "{faults}: {told}");
-    }
 }

@@ -8,21 +8,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use zablab_core::sorted::SortedMap;
 use zablab_core::types::ServerId;
-use zablab_sim::formats::zlab;
 use zablab_sim::frames::sentence::Statement;
 use zablab_sim::frames::{
     Frame, FrameBuilder, LogEntryState, MessageCategory, MessageId, MessageOutcome, QuorumKind,
     QuorumSlotState, TimelineMark, ZnodeFrame, step_text,
 };
-use zablab_sim::lab::Lab;
-use zablab_sim::lab::messages::{ExportFormat, Payload, Request, Source};
 use zablab_sim::script::{InitialState, parse};
 use zablab_sim::simulation::ids::{ClientId, Host};
 use zablab_sim::simulation::link::Segment;
 use zablab_sim::simulation::world::World;
 use zablab_sim::{Step, trace_json};
 
-use crate::support::{list, play, read, repository};
+use crate::support::{list, play, play_any, read, repository};
 
 /// A script with an initial election, a late joiner, a write and a leader crash.
 const ELECTION: &str = "zablab script 2
@@ -120,18 +117,9 @@ pub fn record_any_run(text: &str) -> RecordedRun {
     record_steps(text, steps_of(text))
 }
 
-/// Returns the steps of a script that may violate invariants. Only the lab opens such a script.
+/// Returns the steps of a script that may violate invariants.
 pub fn steps_of(text: &str) -> Vec<Step> {
-    let mut lab = Lab::new();
-    let mut ask = |request| lab.handle(request).unwrap_or_else(|error| panic!("{error:?}\n{text}"));
-    let position = ask(Request::Open(Source::Played(text.to_owned()))).view.length;
-    ask(Request::Seek { branch: 0, position, forget: false });
-    let Payload::Data(link) = ask(Request::Export { r#as: ExportFormat::Zlab }).more else {
-        panic!("the export has no link");
-    };
-
-    let replay = zablab_sim::runs::open(&zlab::from_text(&link).expect("the link is valid"));
-    let timeline = replay.expect("the link opens").played.timeline;
+    let timeline = play_any(text).timeline;
     timeline.steps(timeline.branch()).cloned().collect()
 }
 

@@ -67,7 +67,7 @@ fn correct_ensemble_survives_backlogs() {
 
 #[test]
 fn correct_ensemble_survives_incidents() {
-    for name in [
+    let names = [
         "damage-voter",
         "hang-disk",
         "interrupt-sync",
@@ -77,8 +77,12 @@ fn correct_ensemble_survives_incidents() {
         "catch-up",
         "client-races",
         "firewall",
-    ] {
+    ];
+    for (index, name) in names.into_iter().enumerate() {
         assert!(!FaultSet::ALL.contains(Kind::Drawn(name)), "`all` must not select {name}");
+        if !crate::sweep::includes(index) {
+            continue;
+        }
         let faults = FaultSet::ALL.without(Kind::ZooCfg).with(Kind::Drawn(name));
         let mut coverage = fuzz::Coverage::default();
         for (servers, seed) in (1..=12).map(|seed| (if seed > 10 { 5 } else { 3 }, seed)) {

@@ -18,6 +18,7 @@ mod narrate;
 mod pasted;
 mod paxos;
 mod paxos_by_hand;
+mod random_runs;
 mod recipes;
 mod reconfig_restarts;
 mod replay;
@@ -27,6 +28,7 @@ mod run_command;
 mod scripts;
 mod support;
 #[path = "../../tests/src/sweep.rs"]
+#[allow(dead_code, reason = "other crates use the rest of the file")]
 mod sweep;
 mod timeline;
 mod truth;

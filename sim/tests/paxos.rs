@@ -128,7 +128,7 @@ impl Run {
 
 #[test]
 fn correct_protocol_is_safe_and_terminates() {
-    for seed in 0..SEEDS {
+    for seed in crate::sweep::seeds(SEEDS) {
         let mut run = Run::new(seed, Bugs::default());
         run.play();
         let ended = run.heal();

@@ -40,7 +40,8 @@ fn check(prefix: &str, restarted: &str, others: &str) {
 }
 
 fn check_all(scripts: &[&str], sides: &[(&str, &str)]) {
-    for prefix in scripts.iter().flat_map(|text| prefixes(text)) {
+    let all = scripts.iter().flat_map(|text| prefixes(text)).enumerate();
+    for (_, prefix) in all.filter(|(index, _)| crate::sweep::includes(*index)) {
         for (one, other) in sides {
             check(prefix, one, other);
             check(prefix, other, one);

@@ -11,6 +11,7 @@ mod window;
 use std::fmt::Write;
 use std::path::PathBuf;
 
+use zablab_cli::testing::pinned;
 use zablab_core::client::SessionState;
 use zablab_core::process::Input;
 use zablab_core::recording::{Content, FILE_HEADER, Reader, Record, RecordedInput};
@@ -91,13 +92,8 @@ fn hashes_in(directory: PathBuf) -> String {
 
 /// `www/tests/engine/replay.test.ts` expects the same results from the WebAssembly module.
 #[test]
-fn recordings_have_their_stored_trace_hashes() {
-    let table = hashes_in(directory());
-    let path = directory().join("hashes.txt");
-    if std::env::var_os("REWRITE").is_some() {
-        std::fs::write(&path, &table).expect("the file is writable");
-    }
-    assert_eq!(read(path), table);
+fn recordings_have_their_pinned_trace_hashes() {
+    pinned::check_file(directory().join("hashes.txt"), &hashes_in(directory()));
 }
 
 #[test]

@@ -78,7 +78,8 @@ fn a_legacy_spelling_counts_only_where_it_is_a_keyword() {
 #[test]
 fn scripts_use_the_current_keywords() {
     for (path, text) in repository_scripts() {
-        for line in text.lines() {
+        let paragraphs = text.split("\n\n").filter_map(|it| it.split("\n----\n").next());
+        for line in paragraphs.flat_map(str::lines) {
             let legacy = legacy_keywords(line);
             assert!(legacy.is_empty(), "{}: `{line}` uses {legacy:?}", path.display());
         }

@@ -1,9 +1,8 @@
 //! Tests of the file selection and exit codes of `zablab-sim run`.
 
 use std::path::Path;
-use std::process::Command;
 
-use crate::support::{repository, save, simulator};
+use crate::support::{finish, save, simulator, simulator_command};
 
 /// Runs `zablab-sim run` in the repository root and returns its exit code and standard error.
 fn run(paths: &[&str]) -> (Option<i32>, String) {
@@ -43,10 +42,8 @@ fn a_template_alone_is_a_usage_error() {
 
 #[test]
 fn an_ordinary_script_named_practice_is_played() {
-    let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).join("run-command");
-    std::fs::create_dir_all(&directory).expect("the directory is created");
-    let script = "zablab script 2\ngiven servers 3\nstart all\n";
-    std::fs::write(directory.join("practice.txt"), script).expect("the script is written");
+    let path = save("practice.txt", "zablab script 2\ngiven servers 3\nstart all\n");
+    let directory = Path::new(&path).parent().expect("a file is in a directory");
     let (code, output) = run(&[&directory.to_string_lossy()]);
     assert_eq!(code, Some(0), "{output}");
     assert!(output.contains("practice.txt: 3 steps"), "{output}");
@@ -143,26 +140,18 @@ fn a_file_that_cannot_run_is_named_for_what_it_is() {
 fn a_closed_pipe_does_not_change_the_exit_code() {
     let (reader, writer) = std::io::pipe().expect("a pipe");
     drop(reader);
-    let output = Command::new(env!("CARGO_BIN_EXE_zablab-sim"))
-        .args(["run", "--trace", "--link"])
-        .arg(repository("lessons/course/epochs/script.txt"))
-        .stdout(writer)
-        .output()
-        .expect("the simulator starts");
-    assert_eq!(output.status.code(), Some(0), "{output:?}");
+    let arguments = ["run", "--trace", "--link", "lessons/course/epochs/script.txt"];
+    let (code, _, errors) = finish(simulator_command(&arguments).stdout(writer));
+    assert_eq!(code, Some(0), "{errors}");
 }
 
 #[test]
 #[cfg(target_os = "linux")]
 fn a_refused_thread_is_reported_with_its_cause() {
-    let output = Command::new(env!("CARGO_BIN_EXE_zablab-sim"))
-        .args(["fuzz", "--runs", "1"])
-        // No machine has room for such a stack.
-        .env("RUST_MIN_STACK", (1_u64 << 60).to_string())
-        .output()
-        .expect("the simulator starts");
-    assert_eq!(output.status.code(), Some(2), "{output:?}");
-    assert!(output.stderr.starts_with(b"cannot start a worker thread"), "{output:?}");
+    let mut command = simulator_command(&["fuzz", "--runs", "1"]);
+    // No machine has room for such a stack.
+    let (code, _, errors) = finish(command.env("RUST_MIN_STACK", (1_u64 << 60).to_string()));
+    assert!(code == Some(2) && errors.starts_with("cannot start a worker thread"), "{errors}");
 }
 
 #[test]

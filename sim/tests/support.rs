@@ -1,15 +1,17 @@
 //! Helpers that the tests share.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use serde_json::{Value, json};
+use zablab_cli::testing::pinned;
 use zablab_sim::frames::Frame;
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::messages::{Done, ExportFormat, FramesRequest, Payload, Request, Source};
 use zablab_sim::runs::{self, CompletedRun};
-use zablab_sim::script;
+use zablab_sim::script::{self, Failure};
 
 pub fn repository(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(path)
@@ -28,28 +30,79 @@ pub fn list(directory: impl AsRef<Path>) -> Vec<PathBuf> {
     paths
 }
 
-/// Writes a temporary file, and returns its path.
+/// Returns the scripts in a directory of `sim/tests`.
+pub fn scripts_in(directory: &str) -> Vec<PathBuf> {
+    let mut paths = list(repository("sim/tests").join(directory));
+    paths.retain(|path| path.extension().is_some_and(|extension| extension == "txt"));
+    assert!(!paths.is_empty(), "{directory} has no scripts");
+    paths
+}
+
+/// Returns a script with the lines that semicolons separate. The header can be in any part, so
+/// that settings can precede a shared beginning.
+pub fn script_of(parts: &[&str]) -> String {
+    let mut lines: Vec<&str> = parts.iter().flat_map(|part| part.split("; ")).collect();
+    lines.sort_by_key(|line| !line.starts_with("zablab script"));
+    lines.iter().map(|line| format!("{line}\n")).collect()
+}
+
+/// Writes a temporary file, and returns its path. Each test has a directory of its own.
 pub fn save(name: &str, content: impl AsRef<[u8]>) -> String {
-    let path = format!("{}/{name}", env!("CARGO_TARGET_TMPDIR"));
+    let test = std::thread::current().name().unwrap_or_default().replace("::", "-");
+    let directory = format!("{}/{test}", env!("CARGO_TARGET_TMPDIR"));
+    fs::create_dir_all(&directory).expect("the directory is created");
+
+    let path = format!("{directory}/{name}");
     fs::write(&path, content).expect("the file is written");
     path
 }
 
-/// Runs `zablab-sim` in the repository's root, and returns the exit code, standard output and
-/// standard error.
-pub fn simulator(arguments: &[&str]) -> (Option<i32>, String, String) {
+/// Returns the command that runs `zablab-sim` in the repository's root.
+pub fn simulator_command(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_zablab-sim"));
     command.current_dir(repository(".")).args(arguments);
-    let output = command.output().expect("the simulator starts");
+    command
+}
 
+/// Runs a command, and returns the exit code, standard output and standard error.
+pub fn finish(command: &mut Command) -> (Option<i32>, String, String) {
+    let output = command.output().expect("the simulator starts");
     let text = |bytes| String::from_utf8(bytes).expect("the output is UTF-8");
     (output.status.code(), text(output.stdout), text(output.stderr))
+}
+
+/// Runs `zablab-sim`, and returns the exit code, standard output and standard error.
+pub fn simulator(arguments: &[&str]) -> (Option<i32>, String, String) {
+    finish(&mut simulator_command(arguments))
+}
+
+/// Pins an output that no script can hold, as a section of `outputs.txt`.
+#[track_caller]
+pub fn pin(heading: &str, output: &str) {
+    let section = format!("{}\n", output.trim_end());
+    pinned::check_section(repository("sim/tests/outputs.txt"), heading, &section);
+}
+
+/// Returns the English messages of one file, by their keys.
+pub fn messages(name: &str) -> BTreeMap<String, Value> {
+    let text = read(repository(&format!("messages/en/{name}.json")));
+    serde_json::from_str(&text).expect("the messages are a JSON object")
 }
 
 /// Plays a script, which must meet its expectations and match its output blocks.
 pub fn play(text: &str) -> CompletedRun {
     let script = script::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
     runs::play(&script, true).unwrap_or_else(|error| panic!("{error}\n{text}"))
+}
+
+/// Plays a script that may violate invariants. Its other lines must succeed.
+pub fn play_any(text: &str) -> CompletedRun {
+    let script = script::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    let run = runs::play_leniently(&script).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    for (line, failure) in &run.failures {
+        assert!(matches!(failure, Failure::Broken(_)), "line {line}: {failure}\n{text}");
+    }
+    run.played
 }
 
 pub fn open(source: Source) -> (Lab, Done) {

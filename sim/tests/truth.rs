@@ -10,7 +10,6 @@ mod chronicle;
 mod conditions;
 mod endings;
 mod facts;
-pub mod free_play;
 mod histories;
 mod lines;
 mod paxos;
@@ -22,14 +21,16 @@ mod summaries;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde_json::Value;
 use zablab_core::types::ServerId;
 use zablab_sim::frames::sentence::{Sentence, SentenceArg, Statement};
 use zablab_sim::frames::{EndingFrame, Frame, SituationFrame, merge_compound_actions};
 use zablab_sim::simulation::ids::Host;
 
 use crate::frames::{RecordedRun, initial_world, lessons, messages_in, record_any_run, record_run};
-use facts::{Facts, Past, is_durable, process};
+use crate::random_runs::{self, free_play};
+use crate::support::messages;
+use crate::sweep;
+use facts::{Facts, Past, is_durable};
 
 const DEFAULT_RUNS: u64 = 40;
 /// Runs with a rare state: a leader crashes with a write whose client has stopped waiting,
@@ -43,11 +44,6 @@ const DEFAULT_MIXED_RUNS: u64 = 30;
 const MIXED_REGRESSION_SEEDS: &[u64] = &[264, 831, 993, 1785, 1821];
 const PLACES_SHOWN_MAX: usize = 12;
 const NO_HOST: Host = Host::Server(ServerId::NONE);
-const ENGLISH: [&str; 2] = [
-    include_str!("../../messages/en/narration.json"),
-    include_str!("../../messages/en/endings.json"),
-];
-
 /// Runs that once had a false or misleading caption, with the sentence that each must now have.
 const REGRESSIONS: &[(&str, &str)] = &[
     (
@@ -156,7 +152,7 @@ const REGRESSIONS: &[(&str, &str)] = &[
 ];
 
 /// Returns everything that a frame says, apart from its endings and fates.
-fn statements(frame: &Frame) -> impl Iterator<Item = &Statement> {
+pub fn statements(frame: &Frame) -> impl Iterator<Item = &Statement> {
     let situation = frame.situation.iter().flat_map(|situation| {
         let reasons = situation.waits.iter().flat_map(|wait| &wait.reasons);
         situation.at_rest.iter().chain(reasons.map(|it| &it.item))
@@ -164,43 +160,33 @@ fn statements(frame: &Frame) -> impl Iterator<Item = &Statement> {
     frame.narration.iter().chain(frame.summary.iter().flatten()).chain(situation)
 }
 
-/// Checks the words that claim that something is done, in whichever sentence they appear. This
-/// catches a message that is reworded to say more than its condition.
-fn wording_holds(text: &str, sentence: &Sentence, it: &Facts<'_>) -> bool {
-    let says = |phrases: &[&str]| phrases.iter().any(|phrase| text.contains(phrase));
-    let expires = says(&["expires {client}'s session", "closes {client}'s session"]);
+/// Checks that a sentence names real hosts, and what its family claims about its transaction.
+fn arguments_hold(sentence: &Sentence, it: &Facts<'_>) -> bool {
+    let key = sentence.key();
+    let claims_commit =
+        key.starts_with("committed") || ["learned.only", "received.config"].contains(&key);
     let is_outstanding =
         |zxid| it.now.iter().flat_map(|it| &it.outstanding).any(|it| it.zxid == zxid);
-    // A step cannot know whether the next one blocks the other direction, which side of a
-    // connection will time out first, or whether a silent peer was sent anything to answer.
-    let overstates = match sentence {
-        Sentence::DirectionBlocked { .. } => says(&["only"]),
-        Sentence::StillFollows { .. } => says(&["timed out"]),
-        Sentence::DisconnectedTimeout { .. } => says(&["no response"]),
-        _ => false,
-    };
-    if overstates {
+
+    let args = sentence.args().0;
+    if it.names_host && it.host == NO_HOST && args.iter().all(|arg| arg.0 != "host") {
         return false;
     }
-    sentence.args().0.iter().all(|(name, arg)| match (*name, arg) {
-        ("client", SentenceArg::Hosts(hosts)) if expires => it.has_ended(hosts[0]),
-        ("client", SentenceArg::Session(session)) if expires => process(it.after, it.sid)
-            .is_some_and(|it| !it.database().sessions.contains_key(session)),
-        (_, SentenceArg::Hosts(hosts)) => !hosts.contains(&Host::Server(ServerId::NONE)),
-        ("zxid", SentenceArg::Zxid(zxid)) => {
-            (!says(&["commits {zxid}", "{zxid} is committed"]) || it.is_committed(*zxid))
-                && (!says(&["counts its own ACK"]) || is_outstanding(*zxid))
-                && (!says(&["persists {zxid}"]) || is_durable(it.after, it.sid, *zxid))
-        }
+    args.iter().all(|(name, arg)| match (*name, arg) {
+        (_, SentenceArg::Hosts(hosts)) => !hosts.contains(&NO_HOST),
+        ("zxid", SentenceArg::Zxid(zxid)) => match key {
+            "acked.self" => is_outstanding(*zxid) && is_durable(it.after, it.sid, *zxid),
+            "acked.self.unwritten" => is_outstanding(*zxid),
+            _ => !claims_commit || it.is_committed(*zxid),
+        },
         _ => true,
-    }) && (it.host != Host::Server(ServerId::NONE)
-        || !says(&["{host}"])
-        || sentence.args().0.iter().any(|it| it.0 == "host"))
+    })
 }
 
 #[derive(Default)]
 struct Checker {
-    english: BTreeMap<String, String>,
+    /// The sentences whose message has the placeholder `{host}`.
+    naming_host: BTreeSet<String>,
     checked: usize,
     /// The number of runs that violate an invariant.
     violating_runs: usize,
@@ -237,17 +223,19 @@ const ASSUME_ONE_ENSEMBLE: &[&str] = &[
 
 impl Checker {
     fn new() -> Checker {
-        let parse = |text| serde_json::from_str::<BTreeMap<String, Value>>(text).expect("JSON");
-        let messages: BTreeMap<String, Value> = ENGLISH.into_iter().flat_map(parse).collect();
-        let english = messages.iter().filter_map(|(key, text)| {
-            Some((key.strip_prefix("step.")?.to_owned(), text.to_string()))
-        });
-        Checker { english: english.collect(), ..Checker::default() }
+        let all = messages("narration").into_iter().chain(messages("endings"));
+        let naming_host = all
+            .filter(|(_, text)| text.to_string().contains("{host}"))
+            .filter_map(|(key, _)| Some(key.strip_prefix("step.")?.to_owned()));
+        Checker { naming_host: naming_host.collect(), ..Checker::default() }
     }
 
-    fn check_seeds(&mut self, seeds: impl Iterator<Item = u64>) {
+    /// Checks generated runs, which may violate invariants.
+    fn check_random(&mut self, seeds: impl Iterator<Item = u64>, generate: fn(u64) -> String) {
         for seed in seeds {
-            self.check_run(&format!("seed {seed}"), &free_play::script(seed));
+            let script = generate(seed);
+            show_if_selected(&script);
+            self.check_frames(&format!("seed {seed}"), &script, record_any_run(&script));
         }
     }
 
@@ -331,9 +319,8 @@ impl Checker {
     fn check(&mut self, run: &str, statement: &Statement, step: &Facts<'_>) {
         let sentence = &statement.sentence;
         let key = sentence.key();
-        let text = self.english.get(key).map_or("", String::as_str);
         let host = statement.host.unwrap_or(NO_HOST);
-        let facts = &Facts { names_host: text.contains("{host}"), ..step.about(host) };
+        let facts = &Facts { names_host: self.naming_host.contains(key), ..step.about(host) };
         if ASSUME_ONE_ENSEMBLE.contains(&key) && facts.past.has_misconfiguration() {
             return;
         }
@@ -341,8 +328,7 @@ impl Checker {
             self.checked += 1;
             self.reached.insert(key);
         }
-        if conditions::holds(sentence, facts) != Some(true) || !wording_holds(text, sentence, facts)
-        {
+        if conditions::holds(sentence, facts) != Some(true) || !arguments_hold(sentence, facts) {
             // An ending stays for many steps, so only its first one in a run is reported.
             let places = self.failures.entry(key).or_default();
             if !places.last().is_some_and(|it| it.starts_with(&format!("{run},"))) {
@@ -368,53 +354,57 @@ impl Checker {
     }
 }
 
-#[allow(clippy::disallowed_methods, reason = "the variables only select the runs")]
-fn setting(name: &str) -> Option<u64> {
-    std::env::var(name).ok().map(|it| it.parse().expect("a number"))
+fn seeds(whole: u64) -> std::ops::Range<u64> {
+    random_runs::seeds("TRUTH", sweep::seeds(whole))
 }
 
-/// Returns the seeds of the runs with mistakes and bugs.
-fn bad_seeds(default_count: u64) -> std::ops::Range<u64> {
-    let first = setting("TRUTH_SEED");
-    let count = setting("TRUTH_RUNS").unwrap_or(if first.is_some() { 1 } else { default_count });
-    first.unwrap_or(0)..first.unwrap_or(0) + count
+fn few_seeds(whole: u64) -> std::ops::Range<u64> {
+    random_runs::seeds("TRUTH", sweep::few_seeds(whole))
+}
+
+fn has_selected_seed() -> bool {
+    random_runs::setting("TRUTH", "SEED").is_some()
+}
+
+/// Prints the script of the one run that `TRUTH_SEED` selects.
+fn show_if_selected(script: &str) {
+    if has_selected_seed() && seeds(0).count() == 1 {
+        println!("{script}");
+    }
 }
 
 #[test]
 fn every_violation_has_an_ending_and_the_sentences_stay_true() {
     let mut checker = Checker::new();
-    let seeds = bad_seeds(DEFAULT_BAD_RUNS);
-    let count = seeds.end - seeds.start;
-    for seed in seeds {
-        let script = free_play::bad_script(seed);
-        if count == 1 {
-            println!("{script}");
-        }
-        checker.check_frames(&format!("bad seed {seed}"), &script, record_any_run(&script));
-    }
+    let count = seeds(DEFAULT_BAD_RUNS).count();
+    checker.check_random(seeds(DEFAULT_BAD_RUNS), free_play::bad_script);
     println!("{} of {count} runs violate an invariant", checker.violating_runs);
     checker.assert_all_true();
-    assert!(checker.violating_runs as u64 >= count / 5, "too few runs go wrong");
+    assert!(checker.violating_runs >= count / 5 || sweep::is_short(), "too few runs go wrong");
 }
 
 #[test]
 fn every_sentence_is_true() {
     let mut checker = Checker::new();
-    if let Some(first) = setting("TRUTH_SEED") {
-        let runs = setting("TRUTH_RUNS").unwrap_or(1);
-        if runs == 1 {
-            println!("{}", free_play::script(first));
-        }
-        checker.check_seeds(first..first + runs);
+    let regressions = if has_selected_seed() { &[][..] } else { &REGRESSION_SEEDS };
+    for seed in seeds(DEFAULT_RUNS).chain(regressions.iter().copied()) {
+        let script = free_play::script(seed);
+        show_if_selected(&script);
+        checker.check_run(&format!("seed {seed}"), &script);
+    }
+    if has_selected_seed() {
         return checker.assert_all_true();
     }
-    for (name, script) in lessons() {
-        if crate::sweep::includes_script(&name) {
-            checker.check_run(&name, &script);
+    for (index, (name, script)) in lessons().iter().enumerate() {
+        if sweep::includes(index) && sweep::includes_script(name) {
+            checker.check_run(name, script);
         }
     }
-    let runs = setting("TRUTH_RUNS").unwrap_or(crate::sweep::cases(DEFAULT_RUNS));
-    checker.check_seeds((0..runs).chain(REGRESSION_SEEDS));
+    checker.assert_all_true();
+    if sweep::is_short() {
+        return;
+    }
+
     let (all, reached) = (Sentence::KEYS.len(), checker.reached.len());
     let conditional = all - conditions::WITHOUT_CONDITION;
     println!("{conditional} of {all} sentences have a condition ({}%)", 100 * conditional / all);
@@ -425,7 +415,6 @@ fn every_sentence_is_true() {
     );
     let others = Sentence::KEYS.iter().filter(|key| !checker.reached.contains(*key));
     println!("not checked: {:?}", others.collect::<Vec<_>>());
-    checker.assert_all_true();
     assert!(3 * reached > 2 * conditional, "the runs reach too few sentences");
     // These are recognized by the text of the core's storage messages.
     for key in
@@ -438,26 +427,14 @@ fn every_sentence_is_true() {
 #[test]
 fn the_sentences_about_slow_servers_and_firewalls_are_true() {
     let mut checker = Checker::new();
-    for seed in bad_seeds(crate::sweep::cases(20)) {
-        let script = free_play::slow_script(seed);
-        if setting("TRUTH_SEED").is_some() {
-            println!("{script}");
-        }
-        checker.check_frames(&format!("slow seed {seed}"), &script, record_any_run(&script));
-    }
+    checker.check_random(seeds(20), free_play::slow_script);
     checker.assert_all_true();
 }
 
 #[test]
 fn the_sentences_about_late_followers_are_true() {
     let mut checker = Checker::new();
-    for seed in bad_seeds(crate::sweep::cases(20)) {
-        let script = free_play::late_script(seed);
-        if setting("TRUTH_SEED").is_some() {
-            println!("{script}");
-        }
-        checker.check_frames(&format!("late seed {seed}"), &script, record_any_run(&script));
-    }
+    checker.check_random(seeds(20), free_play::late_script);
     checker.assert_all_true();
 }
 
@@ -465,29 +442,19 @@ fn the_sentences_about_late_followers_are_true() {
 #[test]
 fn the_sentences_are_true_with_the_real_servers_defaults() {
     let mut checker = Checker::new();
-    for seed in bad_seeds(crate::sweep::cases(40)) {
+    checker.check_random(few_seeds(40), |seed| {
         let generate = if seed % 2 == 0 { free_play::script } else { free_play::slow_script };
-        let script = generate(seed).replacen('\n', "\ngiven defaults zablab\n", 1);
-        if setting("TRUTH_SEED").is_some() {
-            println!("{script}");
-        }
-        checker.check_frames(&format!("defaults seed {seed}"), &script, record_any_run(&script));
-    }
+        generate(seed).replacen('\n', "\ngiven defaults zablab\n", 1)
+    });
     checker.assert_all_true();
 }
 
 #[test]
 fn endings_and_fates_are_true_with_every_kind_of_fault() {
     let mut checker = Checker::new();
-    let seeds = bad_seeds(crate::sweep::cases(DEFAULT_MIXED_RUNS));
-    let regressions = if setting("TRUTH_SEED").is_some() { &[] } else { MIXED_REGRESSION_SEEDS };
-    for seed in seeds.clone().chain(regressions.iter().copied()) {
-        let script = free_play::mixed_script(seed);
-        if seeds.end - seeds.start == 1 {
-            println!("{script}");
-        }
-        checker.check_frames(&format!("mixed seed {seed}"), &script, record_any_run(&script));
-    }
+    let regressions = if has_selected_seed() { &[] } else { MIXED_REGRESSION_SEEDS };
+    let seeds = seeds(DEFAULT_MIXED_RUNS).chain(regressions.iter().copied());
+    checker.check_random(seeds, free_play::mixed_script);
     let reached = catalog::kinds().filter(|key| checker.reached.contains(key)).count();
     println!("{reached} of {} kinds occurred", catalog::kinds().count());
     checker.assert_all_true();

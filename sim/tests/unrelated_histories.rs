@@ -12,6 +12,8 @@ use zablab_core::types::ServerId;
 use zablab_sim::simulation::world::World;
 use zablab_sim::{runs, script};
 
+use crate::sweep;
+
 /// The number of runs of each kind.
 const SEEDS: u64 = 250;
 
@@ -200,10 +202,10 @@ fn outcome(kind: Kind, seed: u64) -> String {
 fn no_two_servers_serve_different_trees_and_only_one_with_own_writes_stops() {
     for kind in [Kind::Standalone, Kind::SoleVoters, Kind::WipedMajority, Kind::PartialRestore] {
         let mut counts = BTreeMap::<String, u32>::new();
-        for seed in 1..=SEEDS {
-            *counts.entry(outcome(kind, seed)).or_default() += 1;
+        for index in sweep::few_seeds(SEEDS) {
+            *counts.entry(outcome(kind, index + 1)).or_default() += 1;
         }
         println!("{kind:?}: {counts:?}");
-        assert!(counts.len() >= 2, "{kind:?} has only one outcome");
+        assert!(counts.len() >= 2 || sweep::is_short(), "{kind:?} has only one outcome");
     }
 }

@@ -1,23 +1,22 @@
-//! Tests of endings and their causes, through `zablab-sim why` and through the lab's requests.
-
-pub mod unmet_needs;
+//! Tests of endings and their causes, by their data. The scripts in `reports/` pin their words.
 
 use std::collections::BTreeSet;
-use std::io::Write;
-use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
 use zablab_core::config::Defaults;
 use zablab_core::injected_bugs::Bugs;
 use zablab_sim::fuzz::{Failure, FaultSet, FuzzParams};
 use zablab_sim::lab::Lab;
-use zablab_sim::why::{self, SuspectGroup};
+use zablab_sim::why::{self, Explanation, Source, SuspectGroup};
 use zablab_sim::{fuzz, script};
 
 use crate::frames::lessons;
-use zablab_sim::why::Source;
+use crate::support::{
+    list, pin, play_any, read, repository, respond, save, script_of, scripts_in, simulator,
+};
+use crate::sweep;
 
-pub fn explain_text(text: &str) -> why::Explanation {
+pub fn explain_text(text: &str) -> Explanation {
     let source = Source::play(&script::parse(text).expect("valid")).expect("runs");
     why::explain(source).expect("runs")
 }
@@ -26,54 +25,29 @@ const THREE: &str = "zablab script 2; given established; c1: connect 3; advance 
 const LOST_WRITE: &str = "delay 1->3 20ms; crash 1; c1: create /a \"x\"; advance 1s; crash 2,3; \
     wipe 2; start 1,2; advance 3s; start 3; advance 3s";
 
-/// Returns a script with the lines that semicolons separate. The header can be in any part, so
-/// that settings can precede a shared beginning.
-pub fn script_of(parts: &[&str]) -> String {
-    let mut lines: Vec<&str> = parts.iter().flat_map(|part| part.split("; ")).collect();
-    lines.sort_by_key(|line| !line.starts_with("zablab script"));
-    lines.iter().map(|line| format!("{line}\n")).collect()
+/// Returns the script lines of the suspects that are causes.
+fn causes_in<'a>(text: &'a str, explanation: &Explanation) -> Vec<&'a str> {
+    let causes = explanation.suspects.iter().filter(|it| it.group.is_cause());
+    causes.filter_map(|it| text.lines().nth(it.line? as usize - 1)).collect()
 }
 
-/// Runs `zablab-sim why` on a text, and returns its exit code and its output.
-pub fn why_command(text: &str, flags: &[&str]) -> (Option<i32>, String) {
-    let directory = std::path::Path::new(env!("CARGO_TARGET_TMPDIR"));
-    let hash =
-        text.bytes().fold(0_u64, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into()));
-    let path = directory.join(format!("why-{hash:x}-{}.txt", flags.concat()));
-    std::fs::File::create(&path)
-        .and_then(|mut file| file.write_all(text.as_bytes()))
-        .expect("written");
-    let mut command = Command::new(env!("CARGO_BIN_EXE_zablab-sim"));
-    let output =
-        command.arg("why").args(flags).arg(&path).stdin(Stdio::null()).output().expect("starts");
-    let text = [output.stdout, output.stderr].concat();
-    (output.status.code(), String::from_utf8_lossy(&text).into_owned())
+/// Returns the kind of ending that a script's comment `# Ending: KIND` names.
+fn declared_kind(text: &str) -> Option<&str> {
+    text.lines().find_map(|line| line.strip_prefix("# Ending: "))
 }
 
-pub fn why_json(text: &str) -> Value {
-    let (code, output) = why_command(text, &["--json"]);
-    assert_eq!(code, Some(0), "{output}");
-    serde_json::from_str(&output).expect(&output)
+/// Plays a script in a lab, and searches for the causes of its ending there.
+fn explain_in_lab(text: &str) -> Value {
+    let mut lab = Lab::new();
+    let length = respond(&mut lab, json!({"do": "open", "played": text}))["view"]["length"].clone();
+    search_in_lab(&mut lab, 0, &length)
 }
 
-/// Returns the text of the explained harm, followed by its history.
-pub fn account_in(result: &Value) -> String {
-    let rows = result["history"].as_array().expect("a list").iter();
-    let texts = [&result["ending"]].into_iter().chain(rows).filter_map(|it| it["text"].as_str());
-    texts.collect::<Vec<_>>().join(" ")
-}
-
-/// Returns the script lines that a list of suspects names.
-pub fn lines_in<'a>(text: &'a str, suspects: &Value) -> Vec<&'a str> {
-    let line = |it: &Value| text.lines().nth(it["line"].as_u64().expect("a line") as usize - 1);
-    suspects.as_array().expect("a list").iter().filter_map(line).collect()
-}
-
-/// Sends a request to a lab, and returns the response.
-pub fn ask(lab: &mut Lab, mut request: Value) -> Value {
-    request["v"] = 1.into();
-    request["id"] = 1.into();
-    serde_json::from_str(&lab.respond(&request).encode()).expect("JSON")
+/// Returns the phrases of the causes that the lab finds.
+fn causes_in_lab(text: &str) -> Vec<Value> {
+    let explanation = explain_in_lab(text);
+    let suspects = explanation["suspects"].as_array().expect("a list").iter();
+    suspects.filter(|it| it["group"] == "alone").map(|it| it["phrase"].clone()).collect()
 }
 
 /// Searches in small parts, as the page does.
@@ -82,7 +56,7 @@ pub fn search_in_lab(lab: &mut Lab, branch: u64, position: &Value) -> Value {
         let request = json!({
             "do": "why", "branch": branch, "position": position, "max_steps": 100, "resume": part > 0,
         });
-        let response = ask(lab, request);
+        let response = respond(lab, request);
         let progress: Value =
             serde_json::from_str(response["data"].as_str().expect("data")).expect("JSON");
         if !progress["explanation"].is_null() {
@@ -92,177 +66,29 @@ pub fn search_in_lab(lab: &mut Lab, branch: u64, position: &Value) -> Value {
     unreachable!("the loop only ends with a result")
 }
 
-/// A run, its ending's kind, a part of its text, and the lines that are its causes.
-pub type BadRun = (&'static [&'static str], &'static str, &'static str, &'static [&'static str]);
-
-pub const BAD_RUNS: &[BadRun] = &[
-    (
-        &[THREE, LOST_WRITE],
-        "write-lost",
-        "C1's create /a is lost, although C1 got OK. S1 and S2 formed a quorum, and neither had \
-         that write. S3 discarded the last copy",
-        &["wipe 2", "crash 1", "crash 2,3"],
-    ),
-    // The new ensemble uses epoch 1 again, which invariant K6 does not compare.
-    (
-        &[THREE, "c1: create /a; advance 1s; crash all; wipe all; start all; advance 2s"],
-        "write-lost",
-        "neither had that write",
-        &["wipe all"],
-    ),
-    (
-        &["zablab script 2; given standalone; start 0; c1: connect 0; c1: create /a; advance 1s; \
-           crash 0; wipe 0; start 0; advance 1s"],
-        "write-lost",
-        "S0 began to serve on its own",
-        &["wipe 0"],
-    ),
-    (
-        &[THREE, "crash 1; zoo-cfg 1 names 1; jump-clock 2 5s; start 1; advance 2s"],
-        "split-brain",
-        "S1's zoo.cfg has an edited server list",
-        &["zoo-cfg 1 names 1"],
-    ),
-    (
-        &[THREE, "slow-disk 3 5ms; fill-disk 1,2; c1: create /a; advance 5s"],
-        "no-quorum",
-        "S1 and S2 halted because of a full disk. A quorum needs 2 of the 3 voters.",
-        &["fill-disk 1,2"],
-    ),
-    (
-        &["zablab script 2; given servers 6; given group 1,2,3: 1; given group 4,5,6: 2; \
-           given established; crash 1,2; advance 5s"],
-        "no-quorum",
-        "cannot reach a majority in the group of S1, S2 and S3",
-        &["given group 1,2,3: 1", "crash 1,2"],
-    ),
-    (
-        &["zablab script 2; given group all: 1; given weight 3: 5; given established; crash 3; \
-           advance 5s"],
-        "no-quorum",
-        "can reach a weight of 2, but a quorum needs over half of 7",
-        &["given weight 3: 5", "crash 3"],
-    ),
-    (
-        &["zablab script 2; given accepted-epoch 2: 7; start 1,3; advance 1s; start 2; advance 1s"],
-        "retry-loop",
-        "S2 promised epoch 7, but S3 leads the older epoch 1.",
-        &["given accepted-epoch 2: 7"],
-    ),
-    (
-        &["zablab script 2; given tick 100ms; given init-limit 2; given delay 150ms; start all; \
-           advance 20s"],
-        "retry-loop",
-        "Synchronization does not finish within initLimit (0.2 s).",
-        &["given tick 100ms", "given init-limit 2", "given delay 150ms"],
-    ),
-    (
-        &[THREE, "block-port all election; crash 3; advance 20s"],
-        "no-leader",
-        "election port is blocked",
-        &["block-port all election", "crash 3"],
-    ),
-    (
-        &[THREE, "stall-requests 3; c1: create /a; advance 10s"],
-        "no-leader",
-        "its leader processes no requests",
-        &["stall-requests 3"],
-    ),
-    (
-        &[THREE, "stall-requests 3 for 5s; advance 10s"],
-        "no-leader",
-        "S3 still sends heartbeats, so it stays leader",
-        &["stall-requests 3 for 5s"],
-    ),
-    (
-        &[THREE, "firewall 1->3; firewall 2->3; c1: create /a; advance 5s"],
-        "request-stalled",
-        "stalls TCP in both directions",
-        &["firewall 1->3", "firewall 2->3"],
-    ),
-    (
-        &["given data-size 5GB", THREE, "crash 3; advance 24s"],
-        "no-leader",
-        "does not finish within initLimit (20 s)",
-        &["given data-size 5GB", "crash 3"],
-    ),
-    (
-        &[THREE, "fail-disk 1; c1: create /a; advance 2s"],
-        "halted",
-        "S1 halted because of a failed fsync.",
-        &["fail-disk 1"],
-    ),
-    (
-        &[THREE, "crash 1; flip-byte 1 current-epoch at 0; start 1; advance 1s"],
-        "start-refused",
-        "S1 refuses to start because of a corrupt epoch file.",
-        &["flip-byte 1 current-epoch at 0"],
-    ),
-    (
-        &[
-            "zablab script 2; given read-only-mode on; given established; c1: connect 3; advance 1s; \
-           isolate 3; advance 30s",
-        ],
-        "session-refused",
-        "S3 is read-only, and C1 does not accept read-only mode.",
-        &["isolate 3"],
-    ),
-    (
-        &[THREE, "hold 1->3 ACK; advance 1ms; hold 2->3 ACK; c1: create /a; advance 4s"],
-        "request-stalled",
-        "C1 is still waiting for the answer to its create /a.",
-        &["hold 1->3 ACK", "hold 2->3 ACK"],
-    ),
-    (
-        &["zablab script 2; given servers 5; given established; c1: connect 1; advance 1s; \
-           crash 4; advance 1s; slow-disk 3,5 10m; c1: create /a; advance 20s"],
-        "request-stalled",
-        "The leader, S5, has not committed C1's create /a yet.",
-        &["crash 4", "slow-disk 3,5 10m"],
-    ),
-    (
-        &[THREE, "slow-disk 1 30ms; partition c1 from 3; advance 12s"],
-        "cannot-connect",
-        "C1 has lost its connection, and cannot get a new one. C1 is cut off from S3.",
-        &["partition c1 from 3"],
-    ),
-    (
-        &[THREE, "c1: lock /l; advance 1s; c2: connect 2; c2: lock /l; c1: pause; advance 20s"],
-        "two-holders",
-        "C1 and C2 both believe that they hold /l.",
-        &["c1: pause"],
-    ),
-    (
-        &["given bug M32", THREE, "delay 1->2 5ms; c1: create /a; advance 1s"],
-        "write-at-risk",
-        "A rule that protects committed writes against crashes was broken.",
-        &["given bug M32"],
-    ),
-];
-
+/// Only the JSON has the kind, and no rewrite should change it.
 #[test]
-fn bad_runs_have_their_endings_and_causes() {
-    for (parts, kind, words, causes) in BAD_RUNS.iter().chain(unmet_needs::RUNS) {
-        let text = script_of(parts);
-        let result = why_json(&text);
-        assert_eq!(result["ending"]["kind"], *kind, "{text}{result:#}");
-        assert!(account_in(&result).contains(words), "{result:#}");
-        assert_eq!(lines_in(&text, &result["causes"]), *causes, "{result:#}");
-        assert_eq!(result["caveats"], json!([]), "{text}");
+fn a_script_ends_with_the_kind_that_it_declares() {
+    let paths = list(repository("sim/tests/reports")).into_iter().flat_map(list);
+    let mut count = 0;
+    for text in paths.map(read) {
+        let Some(kind) = declared_kind(&text) else { continue };
+        let ending = why::ending_of(play_any(&text).timeline.world());
+        assert_eq!(ending.map(|it| it.kind), Some(kind), "{text}");
+        count += 1;
     }
+    assert!(count > 50, "{count}");
 }
 
 /// The lab stores single steps, so a cause can name fewer servers than its line in the script.
 #[test]
 fn the_lab_finds_the_same_causes() {
-    for (parts, kind, _, _) in BAD_RUNS {
-        let text = script_of(parts);
-        let mut lab = Lab::new();
-        let length = ask(&mut lab, json!({"do": "open", "played": text}))["view"]["length"].clone();
-        let explanation = search_in_lab(&mut lab, 0, &length);
-        assert_eq!(explanation["ending"]["kind"], *kind, "{text}");
+    for text in scripts_in("reports/endings").into_iter().map(read) {
+        let explanation = explain_in_lab(&text);
+        assert_eq!(explanation["ending"]["kind"].as_str(), declared_kind(&text), "{text}");
 
         let expected = explain_text(&text);
+        assert!(expected.caveats.is_empty(), "{text}");
         let expected = expected.suspects.iter().filter(|it| it.group.is_cause());
         // Only the lab can merge one server's share of a crash with its wipe.
         let expected: BTreeSet<&str> =
@@ -277,12 +103,47 @@ fn the_lab_finds_the_same_causes() {
 }
 
 #[test]
+fn the_lab_names_the_hosts_of_a_reset() {
+    let start = "zablab script 2; given established; c1: connect 3,2,1; advance 1s";
+    let text = script_of(&[start, "c1: create /y; advance 25ms; reset c1 3; advance 3s"]);
+    let args = &causes_in_lab(&text)[0]["args"];
+    assert_eq!(args["hosts"], json!({"hosts": ["c1"]}));
+    assert_eq!(args["others"], json!({"hosts": ["s3"]}));
+}
+
+#[test]
+fn holding_and_dropping_a_message_is_one_cause() {
+    let text = include_str!("../../lessons/scenarios/storage/wiped-disk-loses-write.txt");
+    let keys: Vec<Value> = causes_in_lab(text).iter().map(|it| it["key"].clone()).collect();
+    assert_eq!(keys, ["wipe.stopped", "drop"]);
+    let causes = BTreeSet::from_iter(causes_in(text, &explain_text(text)));
+    assert_eq!(causes, ["wipe 1", "drop 3->2 PROPOSAL"].into());
+}
+
+#[test]
+fn the_first_start_is_not_needed_for_an_outage() {
+    let text = script_of(&["zablab script 2; start all; advance 1s; crash 1,2; advance 1s"]);
+    let suspects = explain_text(&text).suspects;
+    assert!(suspects.iter().all(|it| it.group != SuspectGroup::Precondition), "{suspects:?}");
+}
+
+#[test]
+fn paxos_has_no_ending_while_a_proposer_can_finish() {
+    for actions in [
+        "P1: propose \"x\"; P2: propose \"y\"",
+        "P1: prepare \"x\"; advance 1s; P2: prepare \"y\"; advance 1s; P1: accept",
+        "crash A1; crash A2; P1: propose \"x\"; advance 4s; start A1",
+    ] {
+        let start = "zablab script 2; given paxos acceptors 3; given paxos proposers 2";
+        assert_eq!(explain_text(&script_of(&[start, actions, "advance 9s"])).ending, None);
+    }
+}
+
+#[test]
 fn the_lab_separates_simultaneous_faults_of_which_only_some_matter() {
     let text = script_of(&["zablab script 2; given servers 4; given observers 4; \
         given established; crash 4; crash 1; crash 2; advance 2s"]);
-    let mut lab = Lab::new();
-    let length = ask(&mut lab, json!({"do": "open", "played": text}))["view"]["length"].clone();
-    let suspects = search_in_lab(&mut lab, 0, &length)["suspects"].clone();
+    let suspects = explain_in_lab(&text)["suspects"].clone();
     let of = |index: usize| {
         json!([suspects[index]["group"], suspects[index]["phrase"]["args"]["hosts"]["hosts"]])
     };
@@ -308,34 +169,17 @@ fn runs_that_recover_have_no_ending() {
         "c1: create /a; advance 1s; crash 1; wipe 1; start 1; advance 2s",
     ] {
         let start = "zablab script 2; given established; c1: connect 3,2,1; advance 1s";
-        let result = why_json(&script_of(&[start, actions]));
-        assert_eq!((&result["ending"], &result["causes"]), (&Value::Null, &json!([])), "{actions}");
-    }
-}
-
-#[test]
-fn faults_that_replace_each_other_are_named_together() {
-    for (actions, joint, causes) in [
-        ("crash 1; advance 1s; crash 2; advance 1s; crash 3", "Without all 3: 0 s", 3),
-        ("crash 1,2; advance 1s; isolate 1,2; partition 1 from 2", "Without all 3: 0 s", 3),
-        ("crash 1,2; advance 1s; power-off 2,3", "Without both: 0 s", 2),
-        ("crash 1; advance 1s; isolate 2; advance 1s; pause 2", "Without both: 0 s", 3),
-    ] {
-        let text = script_of(&[THREE, "jump-clock 1 5s", actions, "advance 2s"]);
-        let result = why_json(&text);
-        assert!(result["joint"][0].as_str().is_some_and(|it| it.starts_with(joint)), "{result:#}");
-        assert_eq!(result["causes"].as_array().map(Vec::len), Some(causes), "{result:#}");
-        assert_eq!(lines_in(&text, &result["irrelevant"]), ["jump-clock 1 5s"]);
+        let Explanation { ending, suspects, .. } = explain_text(&script_of(&[start, actions]));
+        assert!(ending.is_none() && suspects.iter().all(|it| !it.group.is_cause()), "{actions}");
     }
 }
 
 #[test]
 fn a_write_is_not_lost_while_one_side_of_a_split_serves_it() {
     let text = include_str!("../../lessons/scenarios/outages/second-ensemble.txt");
-    let result = why_json(text);
-    let harms = result["harms"].as_array().expect("a list");
-    assert_eq!(result["ending"]["kind"], "split-brain");
-    assert!(harms.iter().all(|it| it["kind"] != "write-lost"), "{result:#}");
+    let harms = why::harms_of(play_any(text).timeline.world());
+    assert_eq!(harms[0].kind, "split-brain");
+    assert!(harms.iter().all(|it| it.kind != "write-lost"), "{harms:?}");
 }
 
 #[test]
@@ -346,14 +190,6 @@ fn a_rule_that_meets_no_message_is_only_quoted() {
     let keys: Vec<&str> = suspects.iter().map(|it| it.phrase.key).collect();
     let count = |key| keys.iter().filter(|it| **it == key).count();
     assert_eq!(["action", "hold", "drop"].map(count), [2, 1, 1], "{keys:?}");
-}
-
-/// Without the crash of S1 the write survives, although the ensemble then ends without a quorum.
-#[test]
-fn another_harm_does_not_hide_a_cause() {
-    let text = script_of(&[THREE, LOST_WRITE, "crash 2,3; advance 1s"]);
-    let result = why_json(&text);
-    assert_eq!(lines_in(&text, &result["causes"]), ["wipe 2", "crash 1", "crash 2,3"]);
 }
 
 #[test]
@@ -387,26 +223,15 @@ fn a_hand_picked_delivery_that_cannot_be_followed_is_reported() {
 }
 
 #[test]
-fn a_lasting_outage_is_dated_from_its_start_whatever_its_kind() {
-    let retry_loop = "given tick 100ms; given init-limit 2; given delay 150ms; start all";
-    for (actions, kind) in
-        [("given established; crash 1,2", "no-quorum"), (retry_loop, "retry-loop")]
-    {
-        let text = script_of(&["zablab script 2", actions, "advance 6s"]);
-        assert_eq!(why_json(&text)["ending"]["kind"], kind);
-        assert!(why_command(&text, &[]).1.contains("Outage since"), "{kind}");
-    }
-}
-
-#[test]
 fn a_search_that_reaches_its_limit_says_so() {
     let faults = vec!["jump-clock 1 1s; advance 1ms"; 600];
     let text =
         script_of(&[&["zablab script 2; given established; crash 1,2"], &faults[..]].concat());
-    let result = why_json(&text);
-    assert_eq!(lines_in(&text, &result["causes"]), ["crash 1,2"]);
-    assert!(result["caveats"][0].as_str().is_some_and(|it| it.contains("limit")), "{result:#}");
-    assert!(result["unknown"].as_array().is_some_and(|it| it.len() > 100));
+    let explanation = explain_text(&text);
+    assert_eq!(causes_in(&text, &explanation), ["crash 1,2"]);
+    assert_eq!(explanation.caveats[0].key, "caveat.limit");
+    let unknown = explanation.suspects.iter().filter(|it| it.group == SuspectGroup::Unknown);
+    assert!(unknown.count() > 100);
 }
 
 #[test]
@@ -414,28 +239,28 @@ fn every_demo_of_a_bug_is_blamed_on_its_bug() {
     let demos = lessons().into_iter().filter(|(name, text)| {
         name.contains("/bug-") && text.contains("given bug") && text.contains("expect-violation")
     });
-    let mut count = 0;
-    for (name, text) in demos.step_by(2) {
+    let demos = Vec::from_iter(demos.step_by(2).enumerate());
+    assert!(demos.len() > 15, "{}", demos.len());
+    for (_, (name, text)) in demos.into_iter().filter(|(index, _)| sweep::includes(*index)) {
         let explanation = explain_text(&text);
         assert!(explanation.ending.is_some(), "{name}");
         let mut causes = explanation.suspects.iter().filter(|it| it.group.is_cause());
         assert!(causes.any(|it| it.phrase.key == "bug"), "{name}: {:?}", explanation.suspects);
-        count += 1;
     }
-    assert!(count > 15, "{count}");
 }
 
 #[test]
 fn a_run_without_a_cause_is_a_branch_that_can_be_shared() {
     let mut lab = Lab::new();
-    let opened = ask(&mut lab, json!({"do": "open", "played": script_of(&[THREE, LOST_WRITE])}));
+    let opened =
+        respond(&mut lab, json!({"do": "open", "played": script_of(&[THREE, LOST_WRITE])}));
     let length = &opened["view"]["length"];
     let explanation = search_in_lab(&mut lab, 0, length);
 
     for (branch, cause) in (1..).zip(&explanation["suspects"].as_array().expect("a list")[..3]) {
         let request =
             json!({"do": "without", "branch": 0, "position": length, "omit": cause["omit"]});
-        let view = ask(&mut lab, request)["view"].clone();
+        let view = respond(&mut lab, request)["view"].clone();
         assert_eq!(view["branch"], branch);
         let fork = view["branches"][branch as usize]["parent"]["at"].as_u64();
         assert!(
@@ -447,45 +272,59 @@ fn a_run_without_a_cause_is_a_branch_that_can_be_shared() {
         );
     }
 
-    let link = ask(&mut lab, json!({"do": "export", "as": "zlab"}))["data"].clone();
-    assert_eq!(ask(&mut Lab::new(), json!({"do": "open", "link": link}))["value"], true);
+    let link = respond(&mut lab, json!({"do": "export", "as": "zlab"}))["data"].clone();
+    assert_eq!(respond(&mut Lab::new(), json!({"do": "open", "link": link}))["value"], true);
     let unknown = json!({"do": "without", "branch": 0, "position": length, "omit": [99]});
-    assert_eq!(ask(&mut lab, unknown)["ok"], false);
+    assert_eq!(respond(&mut lab, unknown)["ok"], false);
 }
 
 #[test]
 fn a_run_without_a_bug_is_a_link() {
     let mut lab = Lab::new();
     let text = script_of(&["given bug M32", THREE, "c1: create /a; advance 1s"]);
-    let length = ask(&mut lab, json!({"do": "open", "played": text}))["view"]["length"].clone();
+    let length = respond(&mut lab, json!({"do": "open", "played": text}))["view"]["length"].clone();
     let omit = search_in_lab(&mut lab, 0, &length)["suspects"][0]["omit"].clone();
     let request = json!({"do": "without", "branch": 0, "position": length, "omit": omit});
-    let link = ask(&mut lab, request)["data"].clone();
+    let link = respond(&mut lab, request)["data"].clone();
 
-    let opened = ask(&mut lab, json!({"do": "open", "link": link}));
+    let opened = respond(&mut lab, json!({"do": "open", "link": link}));
     assert_eq!((&opened["value"], &opened["view"]["bugs"]), (&json!(true), &json!([])));
     assert!(search_in_lab(&mut lab, 0, &opened["view"]["length"])["ending"].is_null());
 }
 
 #[test]
-fn the_command_reads_links_and_reports_bad_input() {
+fn the_explanation_of_a_link_is_pinned() {
     let text = script_of(&[THREE, LOST_WRITE]);
     let mut lab = Lab::new();
-    let length = ask(&mut lab, json!({"do": "open", "played": text}))["view"]["length"].clone();
-    ask(&mut lab, json!({"do": "seek", "branch": 0, "position": length}));
-    let link = ask(&mut lab, json!({"do": "export", "as": "zlab"}))["data"].clone();
+    let length = respond(&mut lab, json!({"do": "open", "played": text}))["view"]["length"].clone();
+    respond(&mut lab, json!({"do": "seek", "branch": 0, "position": length}));
+    let link = respond(&mut lab, json!({"do": "export", "as": "zlab"}))["data"].clone();
 
-    let (code, output) = why_command(link.as_str().expect("a link"), &[]);
-    assert_eq!(code, Some(0));
-    let (_, details) = why_command(link.as_str().expect("a link"), &["--details"]);
-    expect_test::expect_file!["why_output.txt"].assert_eq(&format!("{output}----\n{details}"));
+    let path = save("link.txt", link.as_str().expect("a link"));
+    pin("why, for a link", &simulator(&["why", &path]).1);
+    pin("why --details, for a link", &simulator(&["why", "--details", &path]).1);
+}
 
-    // A wait that times out is a common way for a bad run to end.
+/// That is a common way for a bad run to end.
+#[test]
+fn a_wait_may_time_out() {
     let stuck = script_of(&[THREE, "crash 2,3; run until serving(1) and leads(1) within 5s"]);
-    assert_eq!(why_json(&stuck)["ending"]["kind"], "no-quorum");
-    let (code, output) = why_command("zablab script 2\ngiven servers 3\ncrash 9\n", &[]);
-    assert_eq!(code, Some(2));
-    assert!(output.contains("server 9"), "{output}");
+    let (_, output, errors) = simulator(&["why", "--json", &save("stuck.txt", stuck)]);
+    let result: Value = serde_json::from_str(&output).expect(&errors);
+    assert_eq!(result["ending"]["kind"], "no-quorum");
+}
+
+#[test]
+fn the_command_rejects_a_server_or_a_harm_that_does_not_exist() {
+    for (lines, harm, cause) in [
+        ("crash 9", "1", "server 9"),
+        ("crash 1,2", "0", "there is no harm 0: this run has 1"),
+        ("crash 1,2", "2", "there is no harm 2: this run has 1"),
+    ] {
+        let path = save("bad.txt", script_of(&["zablab script 2; given established", lines]));
+        let (code, _, errors) = simulator(&["why", "--harm", harm, &path]);
+        assert!(code == Some(2) && errors.contains(cause), "{errors}");
+    }
 }
 
 #[test]
@@ -509,11 +348,9 @@ fn every_phrase_has_a_message_in_both_languages() {
     let keys: Vec<&str> = literals.filter(is_key).collect();
     assert!(keys.len() > 60, "{keys:?}");
 
-    for bundle in [
-        include_str!("../../messages/en/endings.json"),
-        include_str!("../../messages/zh-CN/endings.json"),
-    ] {
-        let messages: Value = serde_json::from_str(bundle).expect("JSON");
+    for language in ["en", "zh-CN"] {
+        let bundle = read(repository(&format!("messages/{language}/endings.json")));
+        let messages: Value = serde_json::from_str(&bundle).expect("JSON");
         for key in &keys {
             assert!(!messages[format!("why.{key}")].is_null(), "{key}");
         }

@@ -22,6 +22,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use zablab_cli::testing::pinned;
 use zablab_core::process::Process;
 use zablab_core::trace::Event;
 use zablab_core::types::{ServerId, SessionId};
@@ -29,6 +30,7 @@ use zablab_core::wire::client::OpCode;
 use zablab_sim::formats::zlab;
 use zablab_sim::runs::CompletedRun;
 use zablab_sim::{EventKind, Host, runs, script};
+use zablab_tests::sweep;
 
 /// The system's allocator would take a fifth of the tests' time.
 #[global_allocator]
@@ -75,14 +77,9 @@ fn entries(folder: &Path) -> Vec<PathBuf> {
 
 fn play(path: &Path, text: &str, check_output: bool) -> Result<CompletedRun, String> {
     let script = script::parse(text).map_err(|error| error.to_string())?;
-    let played = runs::play_with_fingerprints(&script, check_output);
-    let played = played.map_err(|error| error.to_string())?;
+    let played = runs::play(&script, check_output).map_err(|error| error.to_string())?;
     if !check_output {
-        let rewritten = runs::rewrite(text, &script, &played);
-        // Other tests read the scripts at the same time.
-        if rewritten != text {
-            fs::write(path, rewritten).map_err(|error| error.to_string())?;
-        }
+        pinned::check_file(path, &runs::rewrite(text, &script, &played.outputs));
     }
     Ok(played)
 }
@@ -101,9 +98,9 @@ fn check_link_round_trip(text: &str, played: &CompletedRun) -> Result<(), String
     if len <= LINK_LEN_MAX { Ok(()) } else { Err(format!("link too long: {len} chars")) }
 }
 
-/// Checks or regenerates a lesson's `run.json`, which holds the run's link and milestones so that
+/// Pins a lesson's `run.json`, which holds the run's link and milestones so that
 /// the web UI does not have to run the script.
-fn check_run_json(path: &Path, played: &CompletedRun, check: bool) -> Result<(), String> {
+fn check_run_json(path: &Path, played: &CompletedRun) -> Result<(), String> {
     let name = path.file_stem().and_then(|stem| stem.to_str()?.strip_prefix("script"));
     let Some(suffix) = name.filter(|_| path.with_file_name("en.md").exists()) else {
         return Ok(());
@@ -117,17 +114,15 @@ fn check_run_json(path: &Path, played: &CompletedRun, check: bool) -> Result<(),
     prepared.insert("link".to_owned(), link.into());
     prepared.insert("steps".to_owned(), played.timeline.position().into());
     prepared.insert("milestones".to_owned(), serde_json::json!(played.milestones));
-    let prepared = format!("{:#}\n", serde_json::Value::Object(prepared));
-    if !check {
-        return fs::write(&file, prepared).map_err(|error| error.to_string());
-    }
-    let is_fresh = fs::read_to_string(&file).is_ok_and(|present| present == prepared);
-    is_fresh.then_some(()).ok_or_else(|| format!("{} is out of date", file.display()))
+    pinned::check_file(file, &format!("{:#}\n", serde_json::Value::Object(prepared)));
+    Ok(())
 }
 
-/// Seeks backward in strides, replays forward, and compares the states with the recorded
-/// fingerprints.
-fn check_rewind(mut played: CompletedRun) -> Result<(), String> {
+/// Seeks backward in strides, replays forward, and compares the states with their fingerprints.
+fn check_rewind(text: &str) -> Result<(), String> {
+    let script = script::parse(text).map_err(|error| error.to_string())?;
+    let played = runs::play_with_fingerprints(&script, false);
+    let mut played = played.map_err(|error| error.to_string())?;
     let last = played.timeline.position();
     let mut check = |position: usize| {
         played.timeline.seek(position);
@@ -162,17 +157,20 @@ fn documented_example_script_passes() {
 }
 
 #[test]
-fn every_scenario_passes_and_can_be_rewound_and_shared() {
-    let check_output = std::env::var_os("REWRITE").is_none_or(|value| value != "1");
+fn every_scenario_passes_as_pinned_and_can_be_rewound_and_shared() {
+    let check_output = !pinned::is_rewriting();
     let (mut failures, mut syncs) = (Vec::new(), [0; 3]);
-    for path in scripts() {
+    for (index, path) in scripts().into_iter().enumerate() {
         let text = fs::read_to_string(&path).expect("the script can be read");
         let done = play(&path, &text, check_output).and_then(|played| {
             check_sync_counters(&played, &mut syncs)?;
-            check_run_json(&path, &played, check_output)?;
-            if zablab_tests::sweep::includes_script(&path) {
-                check_link_round_trip(&text, &played)?;
-                check_rewind(played)?;
+            check_run_json(&path, &played)?;
+            if !sweep::includes_script(&path) {
+                return Ok(());
+            }
+            check_link_round_trip(&text, &played)?;
+            if sweep::includes(index) {
+                check_rewind(&text)?;
             }
             Ok(())
         });

@@ -84,7 +84,9 @@ fn check_schedule(seed: u64, bugs: Bugs, sync_quorum: bool) -> (Verdict, bool) {
 fn accepts_fuzzed_histories() {
     let number =
         |name, default: u64| std::env::var(name).map_or(default, |it| it.parse().expect(name));
-    let (first, count) = (number("ZABLAB_SEED", 1), number("ZABLAB_HISTORIES", 40));
+    let usual = zablab_tests::sweep::seeds(40);
+    let first = number("ZABLAB_SEED", usual.start + 1);
+    let count = number("ZABLAB_HISTORIES", usual.end - usual.start);
     let (mut totals, mut unread, mut failed) = (Totals::default(), 0, Vec::new());
     for seed in first..first + count {
         let (verdict, has_final_reads) = check_schedule(seed, Bugs::default(), true);

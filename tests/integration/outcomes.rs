@@ -2,16 +2,23 @@
 
 use zablab_tests::outcomes::stored::{self, LESSONS, SEEDS, SESSIONS};
 use zablab_tests::outcomes::{Record, Sequence, lessons};
+use zablab_tests::sweep;
 
 /// Asserts that `file` has the transcripts of exactly `sequences`, and returns how many are equal.
-/// Where ZooKeeper's runs differ, the simulator must equal one of them.
-fn assert_same_as_zookeeper(file: &str, sequences: &[Sequence]) -> usize {
+/// Where ZooKeeper's runs differ, the simulator must equal one of them. Only the sequences whose
+/// index is selected are simulated.
+fn assert_same_as_zookeeper(
+    file: &str,
+    sequences: &[Sequence],
+    is_selected: fn(usize) -> bool,
+) -> usize {
     let transcripts = stored::load(file).expect("file is readable");
     let (mut equal, mut failures) = (0, Vec::new());
-    for sequence in sequences {
+    for (index, sequence) in sequences.iter().enumerate() {
         let known = transcripts.iter().find(|(name, _)| *name == sequence.name);
         let difference = match known.map(|(_, text)| Record::parse(text).expect("text is valid")) {
             None => Some("no transcript".to_owned()),
+            Some(_) if !is_selected(index) => None,
             Some(record) => {
                 let actual = sequence.simulate().unwrap_or_else(|why| why);
                 equal += usize::from(record.transcripts().any(|expected| expected == actual));
@@ -36,20 +43,22 @@ fn assert_same_as_zookeeper(file: &str, sequences: &[Sequence]) -> usize {
 fn random_sequences_have_zookeepers_outcomes() {
     let count = stored::load(SEEDS).expect("file is readable").len() as u64;
     let sequences: Vec<Sequence> = (1..=count).map(Sequence::from_seed).collect();
-    assert!(assert_same_as_zookeeper(SEEDS, &sequences) >= 300);
+    let equal = assert_same_as_zookeeper(SEEDS, &sequences, sweep::includes);
+    assert!(equal >= if sweep::is_short() { 50 } else { 300 }, "{equal}");
 }
 
 #[test]
 fn sessions_have_zookeepers_outcomes() {
     let count = stored::load(SESSIONS).expect("file is readable").len() as u64;
     let sequences: Vec<Sequence> = (1..=count).map(Sequence::with_sessions).collect();
-    assert!(assert_same_as_zookeeper(SESSIONS, &sequences) >= 115);
+    let equal = assert_same_as_zookeeper(SESSIONS, &sequences, sweep::includes);
+    assert!(equal >= if sweep::is_short() { 15 } else { 115 }, "{equal}");
 }
 
 #[test]
 fn lessons_have_zookeepers_outcomes() {
     let sequences: Vec<Sequence> = lessons::derive_all().into_iter().flat_map(|it| it.1).collect();
-    assert!(assert_same_as_zookeeper(LESSONS, &sequences) > 0);
+    assert!(assert_same_as_zookeeper(LESSONS, &sequences, |_| true) > 0);
 }
 
 #[test]

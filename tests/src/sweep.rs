@@ -1,5 +1,7 @@
 //! The extent of long sweeps. CI runs short versions, and `cargo xtask test all` the whole ones.
 //!
+//! Only a whole sweep can be required to reach every rare case.
+//!
 //! The tests of the core and the simulator include this file by its path.
 
 use std::ops::Range;
@@ -26,10 +28,32 @@ pub fn cases(whole: u64) -> u64 {
 }
 
 /// Returns the seeds to run: all below `whole`, or the fifth of them that CI's rotation selects.
-#[allow(clippy::disallowed_methods, reason = "the variable only selects the cases")]
 pub fn seeds(whole: u64) -> Range<u64> {
-    let rotation = std::env::var("ZABLAB_TEST_ROTATION").ok().and_then(|it| it.parse().ok());
-    let count = cases(whole);
-    let first = (rotation.unwrap_or(0) % PARTS * count).min(whole - count);
+    window(whole, PARTS)
+}
+
+/// Like [`seeds`], but selects a twentieth, for a sweep whose runs are many and slow.
+#[allow(dead_code, reason = "the tests of the core have no such sweep")]
+pub fn few_seeds(whole: u64) -> Range<u64> {
+    window(whole, 4 * PARTS)
+}
+
+/// Whether a sweep over a list includes the case at `index`. The short version has every fifth.
+#[allow(dead_code, reason = "the tests of the core sweep no list")]
+pub fn includes(index: usize) -> bool {
+    !is_short() || index as u64 % PARTS == rotation() % PARTS
+}
+
+fn window(whole: u64, parts: u64) -> Range<u64> {
+    if !is_short() {
+        return 0..whole;
+    }
+    let count = whole.div_ceil(parts);
+    let first = (rotation() % parts * count).min(whole - count);
     first..first + count
+}
+
+#[allow(clippy::disallowed_methods, reason = "the variable only selects the cases")]
+fn rotation() -> u64 {
+    std::env::var("ZABLAB_TEST_ROTATION").ok().and_then(|it| it.parse().ok()).unwrap_or(0)
 }

@@ -15,8 +15,6 @@ use super::*;
 
 /// The script that is run once per seed.
 const SEEDS_SCRIPT: &str = include_str!("../tests/seeds.zls");
-/// The combined hash of its traces, in hexadecimal.
-const SEEDS_HASH: &str = include_str!("../tests/seeds.hash");
 const SEEDS: u64 = 1000;
 
 /// A run whose ending has a cause: two of three servers are down.
@@ -176,7 +174,7 @@ fn trace_hash_rejects_an_invalid_script() {
 /// Natively, `REWRITE=1` regenerates `seeds.hash` instead.
 #[cfg_attr(target_family = "wasm", wasm_bindgen_test)]
 #[cfg_attr(not(target_family = "wasm"), test)]
-fn a_thousand_seeds_give_the_recorded_traces() {
+fn a_thousand_seeds_give_the_pinned_traces() {
     // The 64-bit FNV-1a hash of all trace hashes, in seed order.
     let mut combined = 0xcbf2_9ce4_8422_2325_u64;
     for seed in 0..SEEDS {
@@ -188,13 +186,11 @@ fn a_thousand_seeds_give_the_recorded_traces() {
             combined = (combined ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3);
         }
     }
-    let combined = format!("{combined:016x}");
+    let combined = format!("{combined:016x}\n");
 
-    if std::env::var_os("REWRITE").is_some() {
-        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/seeds.hash");
-        std::fs::write(path, format!("{combined}\n")).expect("the file can be written");
-        return;
-    }
-    let advice = "the trace hash changed; if this is intended, rerun natively with REWRITE=1";
-    assert_eq!(combined, SEEDS_HASH.trim(), "{advice}");
+    // WebAssembly has no files.
+    #[cfg(target_family = "wasm")]
+    assert_eq!(combined, include_str!("../tests/seeds.hash"));
+    #[cfg(not(target_family = "wasm"))]
+    zablab_cli::testing::pinned::check_file("tests/seeds.hash", &combined);
 }

@@ -1,7 +1,9 @@
-//! The checks that each program's tests apply to its clap definition. They panic on a violation.
+//! The checks that the programs' tests share: of a clap definition, and of a pinned output. They
+//! panic on a violation.
 
 mod help;
 mod options;
+pub mod pinned;
 mod reference;
 
 pub use help::check_overview;

@@ -1,26 +1,15 @@
 //! Generates a program's section of the manual's command reference.
 
-use std::{env, fs};
-
 use clap::{Arg, Command};
 
+use super::pinned;
 use crate::overview::Overview;
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/commands.md");
 
-/// Checks the text under the program's heading, or replaces it if `REWRITE` is set.
+/// Checks the text under the program's heading.
 pub fn check_reference(program: &str, section: &str) {
-    let mut page = fs::read_to_string(PAGE).expect("the page is readable");
-    let heading = format!("\n## {program}\n");
-    let start = page.find(&heading).expect("the page has the program's heading") + heading.len();
-    let end = page[start..].find("\n## ").map_or(page.len(), |length| start + length);
-
-    if env::var_os("REWRITE").is_some() {
-        page.replace_range(start..end, section);
-        fs::write(PAGE, page).expect("the page is writable");
-    } else {
-        assert!(page[start..end] == *section, "commands.md is out of date; run with REWRITE=1");
-    }
+    pinned::check_section(PAGE, program, section);
 }
 
 /// Returns the Markdown for a program and its commands, in the order of the help.

@@ -33,6 +33,7 @@ pub(crate) use syntax::args::parse_server_name;
 pub use syntax::ast::{Command, Line, Script, exercise};
 pub(crate) use syntax::fault_budget::{Allowance, FaultBudget, OverBudget};
 pub(crate) use syntax::random_args::RandomArgs;
+pub use syntax::report::Report;
 pub(crate) use syntax::request_budget::RequestBudget;
 pub(crate) use syntax::version::{Version, print_preamble};
 pub use syntax::{actions, ast, vocabulary};

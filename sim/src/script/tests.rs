@@ -162,6 +162,9 @@ const ACTIONS: &[&str] = &[
 
 const CHECKS: &[&str] = &[
     "step 12",
+    "narrate",
+    "why details harm 2",
+    "vary fault slow-disk setting disk-latency json",
     "mark late",
     "run until leads(2) within 5s",
     "run until event PacketSent kind=PROPOSAL|ACK server!=1 zxid.epoch=3 since start times 2 \
@@ -419,7 +422,7 @@ fn rewrite_changes_only_output_blocks() {
     let script = parse(text).expect("the script is well formed");
     let result = play(&script, false).expect("output is not compared");
     let expected = text.replace("old", "S1 VoteChanged reason=OwnVote vote=(1,(0,0))");
-    assert_eq!(rewrite(text, &script, &result), expected);
+    assert_eq!(rewrite(text, &script, &result.outputs), expected);
 }
 
 fn any_line() -> impl Strategy<Value = String> {

@@ -2,7 +2,6 @@
 //! trees and disks, in random runs with wiped disks, SNAP and partitions.
 
 mod reality;
-mod runs;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,6 +17,7 @@ use zablab_sim::simulation::world::World;
 use zablab_sim::{EventKind, TraceEvent};
 
 use super::{initial_world, steps_of};
+use crate::random_runs::lost_writes;
 use crate::sweep;
 
 /// What the page has received so far.
@@ -372,8 +372,8 @@ fn is_traffic(event: &TraceEvent) -> bool {
 fn the_facts_agree_with_the_servers_trees_and_disks() {
     let mut cases: BTreeMap<&str, u64> = BTreeMap::new();
     let mut failures = Vec::new();
-    for seed in sweep::seeds(500) {
-        match check_run(&runs::script(seed)) {
+    for seed in sweep::few_seeds(500) {
+        match check_run(&lost_writes::script(seed)) {
             Ok(own) => own.into_iter().for_each(|(case, n)| *cases.entry(case).or_default() += n),
             Err(why) => failures.push((seed, why)),
         }
@@ -383,9 +383,12 @@ fn the_facts_agree_with_the_servers_trees_and_disks() {
         let first_line = |why: &str| why.chars().take_while(|it| *it != '\n').take(99).collect();
         let all: BTreeMap<_, String> =
             failures.iter().map(|(seed, why)| (seed, first_line(why))).collect();
-        panic!("{all:#?}\nseed {seed}, {why}\n{}", runs::script(*seed));
+        panic!("{all:#?}\nseed {seed}, {why}\n{}", lost_writes::script(*seed));
     }
 
+    if sweep::is_short() {
+        return;
+    }
     // Saying that nothing is known would also be true.
     let unknown = cases.remove("an unknown holding").unwrap_or_default();
     assert!(unknown * 20 < cases["a known holding"], "{unknown} are unknown, of {cases:?}");

@@ -1,7 +1,7 @@
 //! Finds the harms of a run in its trace alone, without the world or the lab's frames.
 //!
-//! It knows only the runs of `random_script`: equal votes, no one-way faults, one data znode and
-//! one lock.
+//! It knows only the runs of `random_runs::harms`: equal votes, no one-way faults, one data znode
+//! and one lock.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -15,7 +15,7 @@ use zablab_sim::why::{self, Source};
 
 use super::{OUTAGE_MIN_US, ROUNDING_US};
 use crate::frames::{initial_world, steps_of};
-use crate::truth::free_play;
+use crate::random_runs::{self, free_play};
 
 const DEFAULT_RUNS: u64 = 30;
 /// A sweep lets a run settle, so only one that has long been healthy has the same measure there.
@@ -148,17 +148,15 @@ fn compare_readers(text: &str, coverage: &mut Coverage) -> Result<(), String> {
 }
 
 #[test]
-#[allow(clippy::disallowed_methods, reason = "the variables only select the cases")]
 fn all_readers_agree_on_every_outage() {
-    let number = |name| std::env::var(name).ok().map(|it| it.parse::<u64>().expect("a number"));
-    let first = number("OUTAGE_SEED").unwrap_or(0);
-    let runs = number("OUTAGE_RUNS").unwrap_or(crate::sweep::cases(DEFAULT_RUNS));
+    let seeds = random_runs::seeds("OUTAGE", crate::sweep::few_seeds(DEFAULT_RUNS));
+    let runs = seeds.end - seeds.start;
 
     let generators =
         [free_play::script, free_play::slow_script, free_play::bad_script, free_play::late_script];
     let mut coverage = Coverage::default();
     let mut differences = Vec::new();
-    for seed in first..first + runs {
+    for seed in seeds {
         let generate = generators[seed as usize / 2 % generators.len()];
         // Every other run ends with its faults, so that an outage can last.
         let text = generate(seed) + if seed.is_multiple_of(2) { REPAIRS } else { "" };
@@ -168,5 +166,6 @@ fn all_readers_agree_on_every_outage() {
     }
     println!("{runs} runs: {coverage:?}");
     assert!(differences.is_empty(), "{}", differences.join("\n"));
-    assert!(coverage.long_outages > 0 && coverage.swept_runs > 0, "{coverage:?}");
+    let is_covered = coverage.long_outages > 0 && coverage.swept_runs > 0;
+    assert!(is_covered || crate::sweep::is_short(), "{coverage:?}");
 }

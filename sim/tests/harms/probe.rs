@@ -21,8 +21,8 @@ use zablab_sim::simulation::world::World;
 use zablab_sim::{EventKind, Fault, Step, TraceEvent};
 
 use crate::frames::{initial_world, steps_of};
-use crate::truth::free_play;
-use crate::why::script_of;
+use crate::random_runs::{self, free_play};
+use crate::support::script_of;
 
 const DEFAULT_RUNS: u64 = 60;
 /// About one step in this many is sampled, and one action in `ACTIONS_PER_SAMPLE`.
@@ -215,16 +215,14 @@ fn sample_run(text: &str, seed: u64) -> Vec<(u64, Verdict)> {
 }
 
 #[test]
-#[allow(clippy::disallowed_methods, reason = "the variables only select the cases")]
 fn a_write_commits_exactly_when_the_timeline_has_no_outage() {
-    let number = |name| std::env::var(name).ok().map(|it| it.parse::<u64>().expect("a number"));
-    let first = number("PROBE_SEED").unwrap_or(0);
-    let runs = number("PROBE_RUNS").unwrap_or(crate::sweep::cases(DEFAULT_RUNS));
+    let seeds = random_runs::seeds("PROBE", crate::sweep::seeds(DEFAULT_RUNS));
+    let runs = seeds.end - seeds.start;
 
     let generators = [free_play::late_script, free_play::script, free_play::slow_script];
     let mut counts: BTreeMap<Verdict, usize> = BTreeMap::new();
     let mut differences = Vec::new();
-    for seed in first..first + runs {
+    for seed in seeds {
         let text = generators[seed as usize % 3](seed / 3);
         let verdicts = sample_run(&text, seed);
         for (_, verdict) in &verdicts {

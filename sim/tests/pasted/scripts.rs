@@ -89,7 +89,7 @@ fn one_line_partitions_a_client_from_servers() {
 fn a_rewritten_script_without_a_header_is_still_a_script() {
     let text = "given revision 4\nstart all\nadvance 5s\n----\n\n";
     let script = parse(text).expect("valid");
-    let rewritten = rewrite(text, &script, &play(&script, false).expect("it runs"));
+    let rewritten = rewrite(text, &script, &play(&script, false).expect("it runs").outputs);
     assert!(rewritten.lines().count() > 10);
     assert_eq!(identify(&rewritten), TextKind::Script);
     assert_eq!(identify("START ALL\nADVANCE 5S"), TextKind::Script);

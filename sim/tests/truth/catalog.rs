@@ -7,7 +7,7 @@ use zablab_sim::frames::sentence::Sentence;
 
 use super::Checker;
 use crate::frames::{lessons, record_any_run, record_run};
-use crate::why::script_of;
+use crate::support::{read, repository, script_of, scripts_in};
 
 /// An ending's mechanism can have any sentence about the situation.
 const PREFIXES: [&str; 5] = ["ending.", "cause.", "wait.", "quorum.", "state.stuck"];
@@ -30,23 +30,11 @@ pub fn named_runs() -> Vec<(String, Vec<String>, String)> {
     runs
 }
 
-/// Returns the scripts of the tests of endings and fates.
-fn scripts_of_other_tests() -> Vec<String> {
-    let endings = crate::why::BAD_RUNS.iter().chain(crate::why::unmet_needs::RUNS);
-    let fates =
-        crate::harms::FATES.iter().map(|(it, _)| script_of(&[crate::harms::BEFORE_FATE, it]));
-    endings.map(|(parts, ..)| script_of(parts)).chain(fates).collect()
-}
-
-/// Returns the sentences that the tests of the invariant checker have checked and recorded.
+/// Returns the sentences that the tests of the invariant checker have checked and pinned.
 fn sentences_of_checker_tests() -> Vec<String> {
-    let mut keys = Vec::new();
-    for entry in std::fs::read_dir("src/invariants/tests").expect("the directory is readable") {
-        let text = std::fs::read_to_string(entry.expect("an entry").path()).expect("a text file");
-        let recorded = text.lines().filter_map(|line| line.trim().strip_prefix("Sentences: "));
-        keys.extend(recorded.flat_map(|line| line.split(' ')).map(str::to_owned));
-    }
-    keys
+    let text = read(repository("sim/src/invariants/tests/reports.txt"));
+    let pinned = text.lines().filter_map(|line| line.trim().strip_prefix("Sentences: "));
+    pinned.flat_map(|line| line.split(' ')).map(str::to_owned).collect()
 }
 
 fn check_named_runs(checker: &mut Checker) {
@@ -68,8 +56,10 @@ fn check_named_runs(checker: &mut Checker) {
 fn every_kind_of_sentence_in_an_ending_occurs_and_is_true() {
     let mut checker = Checker::new();
     check_named_runs(&mut checker);
-    for script in scripts_of_other_tests() {
-        checker.check_frames(&script.replace('\n', "; "), &script, record_any_run(&script));
+    for path in ["reports/endings", "reports/unmet-needs", "reports/fates"].map(scripts_in).concat()
+    {
+        let script = read(&path);
+        checker.check_frames(&path.display().to_string(), &script, record_any_run(&script));
     }
     for (name, script) in lessons().iter().filter(|(_, script)| script.contains("expect-violation"))
     {

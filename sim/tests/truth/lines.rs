@@ -2,54 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use zablab_core::prng::Prng;
 use zablab_sim::frames::sentence::{Sentence as S, Statement};
 use zablab_sim::frames::{Frame, LogEntryState};
 use zablab_sim::lab::transcript::{Outcome, Transcript};
 
-use super::{Checker, bad_seeds};
+use super::{Checker, few_seeds, show_if_selected};
 use crate::frames::record_any_run;
-
-/// `A` and `B` stand for two servers, `C` for a client, and `W` for a new value.
-const ACTIONS: &str = "C: set /color W; C: set /color W; C: set /color W; \
-    C: set /color W + C: set /color W + C: set /color W; crash A; crash A; start all; start all; \
-    isolate A; isolate A; isolate A,B; heal; heal; pause A; pause A; resume all; resume all; \
-    C: move-to A; C: move-to A; C: get /color; C: disconnect; C: pause; C: resume; isolate C; \
-    power-off A; force-election";
-/// A user acts during playback, or when it has come to rest.
-const PAUSES: &[&str] = &["3ms", "15ms", "25ms", "35ms", "220ms", "2s", "12s", "70s", "70s"];
-
-/// Returns a script and the values that it writes.
-fn script(seed: u64) -> (String, Vec<String>) {
-    let mut random = Prng::new(seed);
-    let servers = random.pick(&[3, 3, 5]);
-    let mut text = format!(
-        "zablab script 2\ngiven servers {servers}\ngiven established\n\
-         c1: connect all timeout 40s\nc2: connect 2,3,1 timeout 40s\nc1: create /color\nadvance 2s\n"
-    );
-    let mut values = Vec::new();
-    for _ in 0..6 {
-        let action = random.pick(&ACTIONS.split("; ").collect::<Vec<_>>());
-        // The highest id usually leads.
-        let a = random.below(servers + 1).min(servers - 1);
-        let b = (a + 1 + random.below(servers - 1)) % servers;
-        let client = random.pick(&["c1", "c1", "c2"]);
-        for letter in action.chars() {
-            text += &match letter {
-                'A' => (a + 1).to_string(),
-                'B' => (b + 1).to_string(),
-                'C' => client.to_owned(),
-                'W' => {
-                    values.push(format!("v{}", values.len()));
-                    format!("\"v{}\"", values.len() - 1)
-                }
-                _ => letter.to_string(),
-            };
-        }
-        text += &format!("\nadvance {}\n", random.pick(PAUSES));
-    }
-    (text.replace(" + ", "\n") + "advance 70s\n", values)
-}
+use crate::random_runs::playback;
 
 /// Returns the values of the log entries that have ever satisfied a condition.
 fn values_in(frames: &[Frame], is: impl Fn(LogEntryState) -> bool) -> BTreeSet<&str> {
@@ -135,13 +94,10 @@ fn check_verdicts(name: &str, frames: &[Frame], transcript: &Transcript, values:
 #[test]
 fn the_lines_of_free_play_are_true_and_complete() {
     let mut checker = Checker::new();
-    let seeds = bad_seeds(crate::sweep::cases(200));
-    for seed in seeds.clone() {
+    for seed in few_seeds(200) {
         let name = format!("free play seed {seed}");
-        let (text, values) = script(seed);
-        if seeds.end - seeds.start == 1 {
-            println!("{text}");
-        }
+        let (text, values) = playback::script(seed);
+        show_if_selected(&text);
         let run = record_any_run(&text);
         let parsed = zablab_sim::script::parse(&text).expect("the script is valid");
         let transcript = Transcript::from_script(&parsed).expect("the script runs");

@@ -4,14 +4,14 @@
 //! A peer's replies to itself bypass the network, so its state stands in for them.
 
 use zablab_core::paxos::{Ballot, Proposal};
-use zablab_core::prng::Prng;
 use zablab_sim::Step;
 use zablab_sim::frames::MessageFrame;
 use zablab_sim::simulation::ids::Host;
 use zablab_sim::simulation::paxos::parse_process_name;
 
 use super::facts::Facts;
-use super::{Checker, bad_seeds};
+use super::{Checker, seeds};
+use crate::random_runs::paxos::selective_script;
 
 const DECISIONS: &str = "paxos.ready paxos.refused paxos.backsOff paxos.continues paxos.repeated \
     paxos.outbid paxos.ignored.number value.own value.adopted value.chosen value.learned \
@@ -20,49 +20,15 @@ const DECISIONS: &str = "paxos.ready paxos.refused paxos.backsOff paxos.continue
 #[test]
 fn the_decisions_of_paxos_name_the_replies_that_they_counted() {
     let mut checker = Checker::new();
-    for seed in bad_seeds(60) {
-        checker.check_run(&format!("Paxos seed {seed}"), &random_script(seed));
+    for seed in seeds(60) {
+        checker.check_run(&format!("Paxos seed {seed}"), &selective_script(seed));
     }
 
     checker.assert_all_true();
     assert_eq!(checker.violating_runs, 0);
     for key in DECISIONS.split(' ') {
-        assert!(checker.reached.contains(key), "{key}");
+        assert!(checker.reached.contains(key) || crate::sweep::is_short(), "{key}");
     }
-}
-
-/// Returns a run of two proposers, who mostly select the acceptors of each phase.
-fn random_script(seed: u64) -> String {
-    let mut prng = Prng::new(seed);
-    let acceptors = 3 + seed % 3;
-    let has_peers = seed.is_multiple_of(4);
-    let mut script = if has_peers {
-        format!("zablab script 2\ngiven paxos peers {acceptors}\n")
-    } else {
-        format!(
-            "zablab script 2\ngiven paxos acceptors {acceptors}\ngiven paxos proposers 2\n\
-             given paxos learners 1\n"
-        )
-    };
-
-    for turn in 0..16 {
-        let number = 1 + prng.below(2);
-        let name = format!("{}{number}", if has_peers { 'A' } else { 'P' });
-        let first = 1 + prng.below(2);
-        let last = acceptors - prng.below(2);
-        let round = 1 + turn / 3 + prng.below(3);
-        let action = match prng.below(12) {
-            0..=3 => format!("{name}: prepare {round} \"v{number}\" to A{first}..A{last}"),
-            4..=7 => format!("{name}: accept to A{first}..A{last}"),
-            8 => format!("{name}: prepare \"v{number}\""),
-            9 => format!("{name}: accept"),
-            10 => format!("{name}: propose \"v{number}\""),
-            _ => format!("A{last}: read"),
-        };
-        let wait = if prng.below(4) == 0 { "5ms" } else { "100ms" };
-        script.push_str(&format!("{action}\nadvance {wait}\n"));
-    }
-    script
 }
 
 impl Facts<'_> {

@@ -7,7 +7,7 @@ use zablab_sim::why::{self, Explanation, Phrase, Source, SuspectGroup};
 use zablab_sim::{runs, script};
 
 use super::phrases::hosts_of;
-use crate::why::script_of;
+use crate::support::script_of;
 
 /// `why.rs` tests the last three, with a fuzzer's schedules and with a run of 600 faults.
 pub const PHRASES: [&str; 6] =

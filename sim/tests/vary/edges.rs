@@ -1,19 +1,22 @@
-//! Tests of the search for the value at which an answer changes.
+//! Checks the value at which an answer changes against runs without a sweep.
 
 use serde_json::{Value, json};
 use zablab_sim::{runs, script};
 
-use super::{WRITE, column, vary_json};
-use crate::why::script_of;
+use super::{column, rows, vary_json};
+use crate::support::{pin, script_of};
 
 const STALE_READ: &str = "zablab script 2; given established; c1: connect 1; c2: connect 2; \
     advance 1s; c1: create /a \"0\"; advance 1s; delay 3->2 #ms; c1: set /a \"1\"; advance 200ms; \
     c2: get /a; advance 5s";
 
+fn row(result: &Value, value: u64) -> &Value {
+    rows(result).iter().find(|row| row["value"] == value).expect("the value is shown")
+}
+
 /// Returns the only value at which the answer changes.
 fn edge_of(result: &Value) -> u64 {
-    let rows = result["values"].as_array().expect("a list");
-    let edges: Vec<&Value> = rows.iter().filter(|row| row["is_edge"] == true).collect();
+    let edges: Vec<&Value> = rows(result).iter().filter(|row| row["is_edge"] == true).collect();
     assert_eq!(edges.len(), 1, "{result}");
     edges[0]["value"].as_u64().expect("a whole number")
 }
@@ -52,58 +55,36 @@ fn an_edge_far_above_the_own_value_is_found() {
 }
 
 #[test]
-fn a_client_of_a_silent_leader_waits_however_short_the_outage_is() {
-    let script = "zablab script 2; given established; c1: connect 3,1 timeout 30s; advance 1s; \
-        pause 3; advance 25s";
-    let result = vary_json(&[script], "--setting sync-limit");
-    let first = &result["values"][0];
-    assert!(first["measure_ms"].as_u64().is_some_and(|ms| ms < 3000), "{first}");
-    assert!(first["client_wait_ms"].as_u64().is_some_and(|ms| ms > 19_000), "{first}");
-    assert!(result["caveats"].to_string().contains("the model leaves out"), "{result}");
-}
+fn the_pinned_safe_timeout_holds_at_every_start_time_and_a_shorter_one_does_not() {
+    let script = |timeout_ms: u64, shift_ms: u64| {
+        let wait_ms = 160 + shift_ms;
+        format!(
+            "zablab script 2; given established; c1: connect 1 timeout {timeout_ms}ms; \
+             advance 1s; c1: create /a; advance {wait_ms}ms; pause 3 for 8s; advance 20s"
+        )
+    };
+    let keeps_session =
+        |timeout_ms, shift_ms| holds(&[&script(timeout_ms, shift_ms)], "state(c1) == CONNECTED");
+    let result = vary_json(&[&script(5000, 0)], "--setting session-timeout --about session");
+    pin(
+        "vary, for a timeout that is safe from 12 s on",
+        result["conclusion"].as_str().expect("a text"),
+    );
+    assert!((0..12_000).step_by(250).all(|shift_ms| keeps_session(12_000, shift_ms)));
 
-#[test]
-fn the_timeouts_that_only_some_runs_use_have_their_edges() {
-    let pause = "advance 1s; c1: pause for 50s; advance 55s";
-    let greedy = "zablab script 2; given established; c1: connect 1 timeout 100s";
-    let edge = edge_of(&vary_json(&[greedy, pause], "--setting max-session-timeout"));
-    assert!((48_000..=52_000).contains(&edge), "{edge}");
+    let kept = (0..55).filter(|index| keeps_session(10_000, index * 182)).count() as u64;
+    let (harmed, tried) = (&row(&result, 10_000)["harmed"], &row(&result, 10_000)["start_times"]);
+    assert!(
+        *tried == 55 && harmed.as_u64().is_some_and(|it| (it + kept).abs_diff(55) < 4),
+        "{result}"
+    );
 
-    let locks = "c2: connect 2; advance 1s; c1: lock /l for 3s; advance 1s; c2: lock /l within 1s";
-    let edge = edge_of(&vary_json(&[WRITE, locks, "advance 5s"], "--setting lock-timeout"));
-    assert!((2000..2500).contains(&edge), "{edge}");
-
-    let partition = "advance 1s; partition 1 from 3 for 5s; advance 1s; c1: create /b; advance 9s";
-    let edge = edge_of(&vary_json(&[WRITE, partition], "--setting tcp-timeout --about request"));
-    assert!((3000..=5000).contains(&edge), "{edge}");
-}
-
-#[test]
-fn a_snapshot_must_cross_its_link_within_init_limit() {
-    let script = "zablab script 2; given data-size 4MB; given link-speed 1Mbit/s; \
-        given established 2,3; crash 3; start 1; advance 30s";
-    // initLimit is 20 s.
-    for (setting, expected) in [("data-size", 2_500_000), ("link-speed", 1_600_000)] {
-        let edge = edge_of(&vary_json(&[script], &format!("--setting {setting} --about outage")));
-        assert!(edge.abs_diff(expected) < expected / 20, "{setting}: {edge}");
+    let edge = rows(&result).iter().find(|row| row["is_edge"] == true).expect("an edge");
+    assert!(edge["changes_if_later_ms"].is_u64(), "{result}");
+    for row in rows(&result) {
+        let Some(shift_ms) = row["changes_if_later_ms"].as_u64() else { continue };
+        let timeout_ms = row["value"].as_u64().expect("a time");
+        assert_ne!(keeps_session(timeout_ms, 0), keeps_session(timeout_ms, shift_ms), "{row}");
+        assert!(timeout_ms < 14_000, "{row}");
     }
-}
-
-#[test]
-fn the_interval_between_starts_lengthens_an_outage() {
-    let script = "zablab script 2; given established; crash all; advance 1s; start all";
-    let result = vary_json(&[script], "--setting start-interval");
-    let outages = column(&result["values"], "measure_ms");
-    // The last server starts 100 ms later, and still wins the election.
-    assert_eq!(column(&result["values"], "value")[2], 100);
-    assert_eq!(outages[2].as_u64(), outages[1].as_u64().map(|ms| ms + 100), "{result}");
-}
-
-#[test]
-fn a_client_waits_for_its_first_connection_too() {
-    let script = "zablab script 2; given data-size 1GB; given established; crash 1; wipe 1; \
-        start 1; c1: connect 1; advance 30s";
-    let result = vary_json(&[script], "--setting sync-limit");
-    let last = result["values"].as_array().and_then(|rows| rows.last()).expect("a row");
-    assert!(last["client_wait_ms"].as_u64().is_some_and(|ms| ms > 8000), "{last}");
 }

@@ -2,7 +2,6 @@
 //! at a band's border, the script is played from its start, and its hosts are examined.
 
 use zablab_core::client::SessionState;
-use zablab_core::prng::Prng;
 use zablab_core::process::Process;
 use zablab_core::trace::Role;
 use zablab_core::types::SessionId;
@@ -11,74 +10,12 @@ use zablab_sim::frames::Severity;
 use zablab_sim::frames::sentence::SentenceArg;
 use zablab_sim::why::sweep::{self, Band, Question, Tone, Topic};
 use zablab_sim::why::{self, Phrase, Source};
-use zablab_sim::{Host, World, runs, script};
+use zablab_sim::{Host, World, script};
 
-use super::PAXOS;
-use crate::frames::{initial_world, steps_of};
-use crate::why::script_of;
+use crate::random_runs::moments;
+use crate::support::play_any;
 
 const RUNS: u64 = 200;
-
-const SETTINGS: &[&str] = &[
-    "",
-    "given servers 5",
-    "given jitter 8ms",
-    "given servers 4; given observers 1",
-    "given fsync-time 40ms; given fsync-jitter 30ms",
-    "given fsync-time 80ms; given bug M32",
-];
-const REQUESTS: &[&str] = &["create /a", "create /a ephemeral", "set /b \"new\"", "delete /b"];
-/// `#` stands for a server.
-const FAULTS: &[&str] = &[
-    "crash #",
-    "crash # for 100ms",
-    "power-off #",
-    "power-off all; start 1..3",
-    "pause # for 12s",
-    "isolate #; advance 15s; heal",
-    "crash all; wipe 1..3; start 1..3",
-    "crash #; advance 3s; c2: connect 1,2; advance 2s; c2: exists /a",
-    "crash 2,3",
-    "fail-disk #",
-    "drop 3->1 COMMIT",
-    "force-election",
-    "isolate c1 for 20s",
-    "c1: crash",
-];
-const PAXOS_FAULTS: &[&str] = &["crash P1", "isolate P1", "crash all; start all", "crash #,P1"];
-
-/// Returns a script up to its request, and the rest from its fault on.
-fn generate(seed: u64) -> (String, String) {
-    let mut random = Prng::new(seed);
-    let server = random.pick(&["1", "2", "3", "3"]);
-    if seed.is_multiple_of(10) {
-        let fault = random.pick(PAXOS_FAULTS).replace('#', server);
-        let before = format!("given seed {seed}; given jitter 8ms; {PAXOS}; P1: propose \"x\"");
-        return (before, format!("{fault}; advance 1s; P2: propose \"y\""));
-    }
-
-    let before = format!(
-        "zablab script 2; given seed {seed}; {}; given established; c1: connect {} timeout 8s; \
-         c1: create /b \"old\"; advance {}ms; c1: {}",
-        random.pick(SETTINGS),
-        random.pick(&["1,2", "2,3", "3,1"]),
-        1000 + random.below(1000),
-        random.pick(REQUESTS),
-    );
-    (before, random.pick(FAULTS).replace('#', server))
-}
-
-fn play(text: &str) -> World {
-    if let Ok(played) = runs::play(&script::parse(text).expect(text), false) {
-        return played.timeline.world().clone();
-    }
-    // The run violates an invariant.
-    let (mut world, _) = initial_world(text);
-    for step in &steps_of(text) {
-        world.execute(step);
-    }
-    world
-}
 
 fn arg<'a>(fact: &'a Phrase, name: &str) -> Option<&'a SentenceArg> {
     fact.args.0.iter().find(|(own, _)| *own == name).map(|(_, arg)| arg)
@@ -154,12 +91,13 @@ fn has_applied(world: &World) -> bool {
 }
 
 fn check(band: &Band, text: &str) {
-    let world = play(text);
+    let played = play_any(text);
+    let world = played.timeline.world();
     for fact in &band.facts {
-        assert!(is_true(fact, &world), "{fact:?}\n{text}");
+        assert!(is_true(fact, world), "{fact:?}\n{text}");
     }
 
-    let violation = why::ending_of(&world).filter(|it| it.severity == Severity::Violation);
+    let violation = why::ending_of(world).filter(|it| it.severity == Severity::Violation);
     assert_eq!(band.tone == Tone::Broken, violation.is_some(), "{violation:?}\n{text}");
     let stated = band.ending.as_ref().map(|it| &it.sentence);
     assert_eq!(stated, violation.as_ref().map(|it| &it.harm.sentence), "{text}");
@@ -167,13 +105,12 @@ fn check(band: &Band, text: &str) {
 
 #[test]
 fn both_sides_of_every_border_equal_an_independent_run() {
-    let runs = crate::sweep::cases(RUNS);
     let mut borders = 0;
-    for seed in crate::sweep::seeds(RUNS) {
-        let (before, after) = generate(seed);
+    for seed in crate::sweep::few_seeds(RUNS) {
+        let (before, after) = moments::script(seed);
         let script_at = |step: usize| {
-            let steps = if step == 0 { String::new() } else { format!("step {step}") };
-            script_of(&[&before, &steps, &after])
+            let steps = if step == 0 { String::new() } else { format!("step {step}\n") };
+            format!("{before}{steps}{after}")
         };
 
         let original = script_at(seed as usize % 7);
@@ -199,5 +136,5 @@ fn both_sides_of_every_border_equal_an_independent_run() {
         borders += result.bands.len() - 1;
     }
     println!("{borders} borders were checked");
-    assert!(borders as u64 > runs / 2);
+    assert!(borders as u64 > RUNS / 2 || crate::sweep::is_short());
 }

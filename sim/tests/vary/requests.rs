@@ -4,17 +4,18 @@ use serde_json::{Value, json};
 use zablab_sim::lab::Lab;
 
 use super::{WRITE, column};
-use crate::why::{ask, script_of, search_in_lab};
+use crate::support::{respond, script_of};
+use crate::why::search_in_lab;
 
 /// Plays a script, and returns the lab with the position at its end.
 fn open(parts: &[&str]) -> (Lab, Value) {
     let mut lab = Lab::new();
-    let response = ask(&mut lab, json!({ "do": "open", "played": script_of(parts) }));
+    let response = respond(&mut lab, json!({ "do": "open", "played": script_of(parts) }));
     (lab, response["view"]["length"].clone())
 }
 
 fn data(lab: &mut Lab, request: Value) -> Value {
-    let response = ask(lab, request);
+    let response = respond(lab, request);
     let text = response["data"].as_str().unwrap_or_else(|| panic!("{response}"));
     serde_json::from_str(text).expect("JSON")
 }
@@ -88,12 +89,12 @@ fn a_watched_run_has_the_outcome_of_its_band() {
     for (band, predicate) in result["bands"].as_array().expect("a list").iter().zip(predicates) {
         for point in [&band["first"], &band["last"]] {
             let picture =
-                ask(&mut lab, json!({ "do": "variant", "point": point, "as": "picture" }));
+                respond(&mut lab, json!({ "do": "variant", "point": point, "as": "picture" }));
             let time = &result["points"][point.as_u64().expect("an index") as usize]["value"];
             assert_eq!(&picture["frames"][0]["at_us"], time);
 
             data(&mut lab, json!({ "do": "variant", "point": point, "as": "branch" }));
-            let answer = ask(&mut lab, json!({ "do": "check", "predicate": predicate }));
+            let answer = respond(&mut lab, json!({ "do": "check", "predicate": predicate }));
             assert_eq!(answer["value"], true, "{predicate}: {answer}");
         }
     }
@@ -130,11 +131,11 @@ fn a_sweep_answers_the_question_of_the_chosen_harm() {
 fn a_sweep_does_not_outlive_its_run() {
     let (mut lab, end) = open(&[WRITE, "crash 3"]);
     sweep(&mut lab, &end, json!({ "fault": 0 }), 10_000);
-    let beyond = ask(&mut lab, json!({ "do": "variant", "point": 999, "as": "branch" }));
+    let beyond = respond(&mut lab, json!({ "do": "variant", "point": 999, "as": "branch" }));
     assert!(beyond.to_string().contains("no such variant"), "{beyond}");
 
-    ask(&mut lab, json!({ "do": "open", "script": "zablab script 2\ngiven servers 5" }));
-    let stale = ask(&mut lab, json!({ "do": "variant", "point": 0, "as": "branch" }));
+    respond(&mut lab, json!({ "do": "open", "script": "zablab script 2\ngiven servers 5" }));
+    let stale = respond(&mut lab, json!({ "do": "variant", "point": 0, "as": "branch" }));
     assert!(stale.to_string().contains("no sweep"), "{stale}");
 }
 

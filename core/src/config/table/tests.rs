@@ -1,7 +1,11 @@
 //! Checks that the key table matches the server's behavior and that the manual matches the table.
 
+#[path = "../../../../cli-common/src/testing/pinned.rs"]
+#[allow(dead_code, unreachable_pub, reason = "the file belongs to another crate")]
+mod pinned;
+
 use std::fmt::Write;
-use std::{env, fs};
+use std::fs;
 
 use super::*;
 use crate::config::{ConfigError, ServerConfig};
@@ -121,7 +125,7 @@ fn line(row: &Row) -> String {
 }
 
 #[test]
-fn config_reference_is_up_to_date() {
+fn config_reference_is_pinned() {
     let page = fs::read_to_string(PAGE).expect("the manual exists");
     let (prose, _) = page.split_once(MARKER).expect("the page contains the marker");
     let mut fresh = format!("{prose}{MARKER}");
@@ -131,8 +135,5 @@ fn config_reference_is_up_to_date() {
         let _infallible = writeln!(fresh, "\n## {title}\n\n{first}");
         fresh.extend(rows.iter().map(line));
     }
-    if env::var_os("REWRITE").is_some() {
-        return fs::write(PAGE, fresh).expect("the manual can be written");
-    }
-    assert!(page == fresh, "{PAGE} is outdated: run this test with REWRITE=1");
+    pinned::check_file(PAGE, &fresh);
 }

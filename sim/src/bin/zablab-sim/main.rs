@@ -17,6 +17,7 @@ mod input;
 mod narrate;
 mod replay;
 mod replay_recording;
+mod reports;
 mod run;
 mod vary;
 mod why;
@@ -187,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn command_reference_is_up_to_date() {
+    fn command_reference_is_pinned() {
         // The page does not list the bugs, so that adding one does not change it.
         let bugs = format!("```text\n{}\n```", bugs_help());
         let section = testing::render_reference(&Cli::command(), &OVERVIEW);

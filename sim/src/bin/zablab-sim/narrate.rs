@@ -15,53 +15,61 @@ pub(crate) fn print_heading(path: &Path) {
     print_line!("\n==> {} <==", printable(&path.to_string_lossy()));
 }
 
-/// Prints each sentence on a line of its own. The first of each phase has the time.
+pub(crate) fn print_lines(lines: &[String]) {
+    for line in lines {
+        print_line!("{line}");
+    }
+}
+
+/// Returns each sentence as a line of its own. The first of each phase has the time.
 /// `failed_line` is set if the transcript ends there, and not with its script.
-pub(crate) fn print(transcript: Transcript, failed_line: Option<u32>) {
+pub(crate) fn lines(transcript: Transcript, failed_line: Option<u32>) -> Vec<String> {
     let english = English::new(transcript.names);
     let end = seconds(transcript.end);
     let width = end.len();
+    let mut lines = Vec::new();
     let mut named = Vec::new();
     for line in &transcript.lines {
         let mut time = seconds(line.at);
         for sentence in english.caption(&line.statements) {
-            print_line!("{time:>width$}  {}", printable(&sentence));
+            lines.push(format!("{time:>width$}  {}", printable(&sentence)));
             time.clear();
         }
         for departure in line.statements.iter().filter_map(Statement::departure) {
             if !named.contains(&departure) {
                 named.push(departure);
-                print_line!("{time:>width$}  {}", english.departure(departure));
+                lines.push(format!("{time:>width$}  {}", english.departure(departure)));
             }
         }
     }
 
-    match failed_line {
-        Some(line) => print_line!("\nAt the end ({end}), where line {line} fails:"),
-        None => print_line!("\nAt the end ({end}):"),
-    }
+    lines.push(String::new());
+    lines.push(match failed_line {
+        Some(line) => format!("At the end ({end}), where line {line} fails:"),
+        None => format!("At the end ({end}):"),
+    });
     for sentence in outcome_sentences(&english, &transcript.outcome) {
-        print_line!("  {}", printable(&sentence));
+        lines.push(format!("  {}", printable(&sentence)));
     }
     for departure in outcome_departures(&transcript.outcome) {
-        print_line!("  {}", english.departure(departure));
+        lines.push(format!("  {}", english.departure(departure)));
     }
 
     let harms = transcript.other_harms.iter().map(|harm| english.harm_with_departures(harm));
-    print_section(&english.wrap("why.harms", &[]), &harms.collect::<Vec<_>>());
+    lines.extend(section(&english.wrap("why.harms", &[]), &harms.collect::<Vec<_>>()));
     let fates = transcript.client_fates.iter().map(|fate| english.fate(fate));
-    print_section(&english.wrap("why.clients", &[]), &fates.collect::<Vec<_>>());
+    lines.extend(section(&english.wrap("why.clients", &[]), &fates.collect::<Vec<_>>()));
+    lines
 }
 
-/// Prints a heading and its lines, unless there are none.
-pub(crate) fn print_section(heading: &str, lines: &[String]) {
+/// Returns an empty line, a heading and its indented lines, unless there are none.
+pub(crate) fn section(heading: &str, lines: &[String]) -> Vec<String> {
     if lines.is_empty() {
-        return;
+        return Vec::new();
     }
-    print_line!("\n{heading}:");
-    for line in lines {
-        print_line!("  {}", printable(line));
-    }
+    let mut section = vec![String::new(), format!("{heading}:")];
+    section.extend(lines.iter().map(|line| format!("  {}", printable(line))));
+    section
 }
 
 fn outcome_departures(outcome: &Outcome) -> Vec<Departure> {

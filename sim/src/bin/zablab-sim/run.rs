@@ -20,7 +20,7 @@ use zablab_sim::script::{Failure, Script};
 use zablab_sim::{TraceEvent, runs, script, trace_json};
 
 use crate::input::{self, Input};
-use crate::narrate;
+use crate::{narrate, reports};
 
 /// Arguments of `run`.
 #[derive(Debug, Args)]
@@ -147,6 +147,8 @@ fn run_script(path: &Path, decoded: &DecodedText, options: &Options) -> Result<S
     print_narration(path, options, None, || Transcript::from_script(&script));
     if options.rewrite {
         rewrite(path, text, &script, &played)?;
+    } else {
+        reports::check(path, &script)?;
     }
     print_link(options, || record_with_story(text, &script, &played))?;
     Ok(summary(&played))
@@ -210,7 +212,10 @@ fn summary(played: &CompletedRun) -> String {
 }
 
 fn rewrite(path: &Path, text: &str, script: &Script, played: &CompletedRun) -> Result<(), String> {
-    let rewritten = runs::rewrite(text, script, played);
+    let rewritten = reports::rewrite(path, runs::rewrite(text, script, &played.outputs))?;
+    if rewritten == text {
+        return Ok(());
+    }
     fs::write(path, rewritten).map_err(|error| error.to_string())
 }
 
@@ -248,7 +253,7 @@ fn print_narration(
         return;
     }
     match transcript() {
-        Ok(transcript) => narrate::print(transcript, failed_line),
+        Ok(transcript) => narrate::print_lines(&narrate::lines(transcript, failed_line)),
         Err(problem) => {
             eprint_line!("{}: warning: cannot narrate: {}", path.display(), problem.message)
         }

@@ -12,11 +12,11 @@ use zablab_sim::why::sweep::{
     self, Band, Measure, Note, Question, SweepPoint, SweepResult, Tone, Topic, VariableName,
     Variables,
 };
-use zablab_sim::why::{Measurement, Phrase};
+use zablab_sim::why::{Measurement, Phrase, Source};
 
 use crate::english::English;
 use crate::input;
-use crate::narrate::printable;
+use crate::narrate::{print_lines, printable};
 
 /// Arguments of `vary`.
 #[derive(Debug, Args)]
@@ -48,19 +48,22 @@ pub(crate) struct Options {
 
 /// Runs the `vary` command. Returns an error if the file is invalid, or has nothing to vary there.
 pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
-    let report = run(options).map_err(|error| format!("{}: {error}", options.file.display()))?;
-    if options.json {
-        print_line!("{}", report.json());
-    } else {
-        for line in report.lines() {
-            print_line!("{}", printable(&line));
-        }
-    }
+    let describe_error = |error| format!("{}: {error}", options.file.display());
+    let source = input::read_source(&options.file).map_err(describe_error)?;
+    print_lines(&lines(source, options).map_err(describe_error)?);
     Ok(ExitCode::SUCCESS)
 }
 
-fn run(options: &Options) -> Result<Report, String> {
-    let source = input::read_source(&options.file)?;
+/// Returns the output for a run.
+pub(crate) fn lines(source: Source, options: &Options) -> Result<Vec<String>, String> {
+    let report = run(source, options)?;
+    if options.json {
+        return Ok(vec![report.json().to_string()]);
+    }
+    Ok(report.lines().iter().map(|line| printable(line)).collect())
+}
+
+fn run(source: Source, options: &Options) -> Result<Report, String> {
     let variables = sweep::variables(source.clone()).map_err(|error| error.to_string())?;
 
     let mut topic = Topic::default();

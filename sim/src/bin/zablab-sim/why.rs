@@ -7,11 +7,13 @@ use clap::Args;
 use serde_json::{Value, json};
 use zablab_sim::frames::EndingFrame;
 use zablab_sim::lab::transcript::Names;
-use zablab_sim::why::{self, Comparison, Explanation, HarmChoice, Phrase, Suspect, SuspectGroup};
+use zablab_sim::why::{
+    self, Comparison, Explanation, HarmChoice, Phrase, Source, Suspect, SuspectGroup,
+};
 
 use crate::english::English;
 use crate::input;
-use crate::narrate::print_section;
+use crate::narrate::{print_lines, printable, section};
 
 /// Arguments of `why`.
 #[derive(Debug, Args)]
@@ -42,18 +44,21 @@ const OTHERS: [(SuspectGroup, &str); 4] = [
 pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     let describe_error = |error| format!("{}: {error}", options.file.display());
     let source = input::read_source(&options.file).map_err(describe_error)?;
+    print_lines(&lines(source, options).map_err(describe_error)?);
+    Ok(ExitCode::SUCCESS)
+}
+
+/// Returns the output for a run.
+pub(crate) fn lines(source: Source, options: &Options) -> Result<Vec<String>, String> {
     let choice = options.harm.map_or(HarmChoice::Worst, HarmChoice::Number);
-    let explanation =
-        why::explain_harm(source, choice).map_err(|error| describe_error(error.to_string()))?;
+    let explanation = why::explain_harm(source, choice).map_err(|error| error.to_string())?;
     let english = English::new(Names::new(explanation.clients.clone(), explanation.is_paxos));
     let report =
         Report { explanation: &explanation, english: &english, has_details: options.details };
     if options.json {
-        print_line!("{}", report.json());
-    } else {
-        report.print();
+        return Ok(vec![report.json().to_string()]);
     }
-    Ok(ExitCode::SUCCESS)
+    Ok(report.lines().iter().map(|line| printable(line)).collect())
 }
 
 struct Report<'a> {
@@ -63,29 +68,32 @@ struct Report<'a> {
 }
 
 impl Report<'_> {
-    fn print(&self) {
-        let clients = self.english.wrap("why.clients", &[]);
+    fn lines(&self) -> Vec<String> {
+        let clients = section(&self.english.wrap("why.clients", &[]), &self.fates());
         let Some(ending) = &self.explanation.ending else {
-            print_line!("Nothing has gone wrong at the end of this run.");
-            return print_section(&clients, &self.fates());
+            let headline = "Nothing has gone wrong at the end of this run.".to_owned();
+            return [vec![headline], clients].concat();
         };
 
-        self.print_harm(ending);
-        print_section(&self.english.wrap("why.history", &[]), &self.history_lines());
-        self.print_comparisons();
-        print_section(&self.english.wrap("why.harms", &[]), &self.other_harms(ending));
+        let mut lines = self.harm_lines(ending);
+        lines.extend(section(&self.english.wrap("why.history", &[]), &self.history_lines()));
+        lines.extend(self.comparison_lines());
+        lines.extend(section(&self.english.wrap("why.harms", &[]), &self.other_harms(ending)));
         if self.has_details {
-            print_section(&clients, &self.fates());
+            lines.extend(clients);
         }
+        lines
     }
 
-    fn print_harm(&self, ending: &EndingFrame) {
+    fn harm_lines(&self, ending: &EndingFrame) -> Vec<String> {
         let text = self.english.ending(ending);
-        print_line!("{}", format!("{}\n{}", text.harm, text.mechanism).trim_end());
-        print_line!("{}.", self.english.period(ending));
-        for departure in &ending.departures {
-            print_line!("{}", self.english.departure(*departure));
+        let mut lines = vec![text.harm];
+        if !text.mechanism.is_empty() {
+            lines.push(text.mechanism);
         }
+        lines.push(format!("{}.", self.english.period(ending)));
+        lines.extend(ending.departures.iter().map(|it| self.english.departure(*it)));
+        lines
     }
 
     fn history_lines(&self) -> Vec<String> {
@@ -104,21 +112,25 @@ impl Report<'_> {
         lines
     }
 
-    fn print_comparisons(&self) {
+    fn comparison_lines(&self) -> Vec<String> {
         let Explanation { measured, joint, caveats, .. } = self.explanation;
+        let paragraph = |text: String| [String::new(), text];
+        let group_lines = |group| self.in_group(group).flat_map(|it| self.suspect_lines(it));
+
+        let mut lines = Vec::new();
         if let Some(measured) = measured {
-            print_line!("\n{}", self.english.phrase(measured));
+            lines.extend(paragraph(self.english.phrase(measured)));
         }
-        self.causes().for_each(|cause| self.print_suspect(cause));
+        lines.extend(self.causes().flat_map(|cause| self.suspect_lines(cause)));
         if let Some(joint) = joint {
-            self.print_joint(joint);
+            lines.extend(self.joint_lines(joint));
         }
-        self.in_group(SuspectGroup::Remedy).for_each(|remedy| self.print_suspect(remedy));
+        lines.extend(group_lines(SuspectGroup::Remedy));
         if self.has_details || self.causes().next().is_none() {
-            self.in_group(SuspectGroup::Minor).for_each(|other| self.print_suspect(other));
+            lines.extend(group_lines(SuspectGroup::Minor));
             let actions = self.list(SuspectGroup::Unknown);
             if !actions.is_empty() {
-                print_line!("\n{}", self.english.wrap("why.unknown", &[("actions", &actions)]));
+                lines.extend(paragraph(self.english.wrap("why.unknown", &[("actions", &actions)])));
             }
         }
 
@@ -126,31 +138,31 @@ impl Report<'_> {
         let mut assumptions = Vec::from_iter(self.causes().filter_map(|it| it.assumption.clone()));
         assumptions.dedup();
         for sentence in self.sentences(&[assumptions, caveats.clone()].concat()) {
-            print_line!("\n{sentence}");
+            lines.extend(paragraph(sentence));
         }
+        lines
     }
 
     /// Names the causes that the rerun has left out, unless those are all.
-    fn print_joint(&self, joint: &Comparison) {
+    fn joint_lines(&self, joint: &Comparison) -> Vec<String> {
+        let mut lines = Vec::new();
         let mut indent = "  ";
         if self.in_group(SuspectGroup::Alone).next().is_some() {
-            print_line!("  - {}", self.list(SuspectGroup::Together));
+            lines.push(format!("  - {}", self.list(SuspectGroup::Together)));
             indent = "    ";
         }
-        for line in self.compared(joint) {
-            print_line!("{indent}{line}");
-        }
+        lines.extend(self.compared(joint).iter().map(|line| format!("{indent}{line}")));
+        lines
     }
 
     fn list(&self, group: SuspectGroup) -> String {
         Vec::from_iter(self.in_group(group).map(|it| self.located(it))).join("; ")
     }
 
-    fn print_suspect(&self, suspect: &Suspect) {
-        print_line!("  - {}", self.located(suspect));
-        for detail in self.details(suspect) {
-            print_line!("    {detail}");
-        }
+    fn suspect_lines(&self, suspect: &Suspect) -> Vec<String> {
+        let mut lines = vec![format!("  - {}", self.located(suspect))];
+        lines.extend(self.details(suspect).iter().map(|detail| format!("    {detail}")));
+        lines
     }
 
     /// Returns a comparison, and the rules of Zablab's own that have acted in its rerun.

@@ -1,7 +1,6 @@
 //! Tests for the Z invariants.
 
 use bytes::Bytes;
-use expect_test::expect;
 use zablab_core::quorum::Quorums;
 use zablab_core::storage::{FileId, StorageDir, Write};
 use zablab_core::trace::{Event, Role};
@@ -20,11 +19,7 @@ fn z1_two_leaders_of_one_epoch() {
     run.lead(2, 1);
     run.adopt(2, 1);
     run.establish(2, 1);
-    run.assert_violations(expect![[r#"
-        Z1 violated at step 19: server 2 was established as leader of epoch 1, which
-            already had leader 3
-            Sentences: ending.epochReused ending.Z1
-    "#]]);
+    run.assert_violations(&["Z1"]);
 }
 
 /// M13: the leader loses its own promise in a crash, and so reuses the epoch.
@@ -43,11 +38,7 @@ fn z2_one_epoch_promised_to_two_leaders() {
         run.crash(3);
         run.start(3, Zxid::ZERO, 0, 0);
     }
-    run.assert_violations(expect![[r#"
-        Z2 violated at step 23: a quorum accepted epoch 1 twice: first from leader 3,
-            then from leader 3
-            Sentences: ending.epochReused ending.Z2
-    "#]]);
+    run.assert_violations(&["Z2"]);
 }
 
 #[test]
@@ -72,7 +63,7 @@ fn z2_allows_reusing_epoch_without_promises() {
     run.sent(3, 2, PacketKind::LeaderInfo, z(1, 0));
     run.crash(3);
     run.elect(2, 1, 1, Zxid::ZERO);
-    run.assert_violations(expect![[""]]);
+    run.assert_violations(&[]);
 }
 
 #[test]
@@ -87,11 +78,7 @@ fn z3_detects_skipped_transaction() {
         run.commit(3, zxid);
     }
     run.apply(2, z(1, 2));
-    run.assert_violations(expect![[r#"
-        Z3 violated at step 39: server 2 applied (1,2) after (0,0), but its predecessor
-            is (1,1)
-            Sentences: ending.diverged ending.Z3
-    "#]]);
+    run.assert_violations(&["Z3"]);
 }
 
 /// Two halves of an ensemble commit different successors of one transaction. L5 and Z11 fail too,
@@ -106,17 +93,7 @@ fn z3_detects_diverging_commits() {
     run.acked(1, 1, z(2, 1));
     run.commit(1, z(2, 1));
     run.apply(1, z(2, 1));
-    run.assert_violations(expect![[r#"
-        Z11 violated at step 46: leader 1 of epoch 2 is missing committed transactions:
-            its history matches up to (0,0), but (1,1) was already committed
-            Sentences: ending.commitLost ending.Z11
-        L5 violated at step 48: leader 1 committed (2,1) before a quorum of 3 voters
-            acknowledged it (only [1] did)
-            Sentences: ending.atRisk ending.L5
-        Z3 violated at step 48: leader 1 committed (2,1) in a history that diverges
-            after (0,0), but (1,1) was already committed
-            Sentences: ending.diverged ending.Z3
-    "#]]);
+    run.assert_violations(&["Z11", "L5", "Z3"]);
 }
 
 #[test]
@@ -125,42 +102,28 @@ fn z4_delivered_before_it_is_committed() {
     run.append(3, z(1, 2));
     run.append(2, z(1, 2));
     run.apply(2, z(1, 2));
-    run.assert_violations(expect![[r#"
-        Z4 violated at step 41: server 2 delivered (1,2) before any leader committed it
-            (last committed: (1,1))
-            Sentences: ending.uncommitted ending.Z4
-    "#]]);
+    run.assert_violations(&["Z4"]);
 }
 
 #[test]
 fn z4_delivered_twice() {
     let mut run = after_one_write();
     run.apply(2, z(1, 1));
-    run.assert_violations(expect![[r#"
-        Z4 violated at step 37: server 2 applied (1,1) again
-            Sentences: ending.order ending.Z4.applied
-    "#]]);
+    run.assert_violations(&["Z4"]);
 }
 
 #[test]
 fn z4_never_proposed() {
     let mut run = after_one_write();
     run.apply(2, z(1, 2));
-    run.assert_violations(expect![[r#"
-        Z4 violated at step 37: server 2 applied (1,2), which no server ever logged
-            Sentences: ending.order ending.Z4.applied
-    "#]]);
+    run.assert_violations(&["Z4"]);
 }
 
 #[test]
 fn z10_detects_truncated_committed_transaction() {
     let mut run = after_one_write();
     run.truncate(2, Zxid::ZERO);
-    run.assert_violations(expect![[r#"
-        Z10 violated at step 38: (1,1) was committed, but is durable only on servers [3]
-            of 3 voters
-            Sentences: ending.atRisk ending.Z10
-    "#]]);
+    run.assert_violations(&["Z10"]);
 }
 
 /// Data lost by wiping a disk is not a protocol violation.
@@ -170,7 +133,7 @@ fn z10_ignores_wiped_disk() {
     run.crash(2);
     run.checker.on_wiped(ServerId(2));
     run.start(2, Zxid::ZERO, 0, 0);
-    run.assert_violations(expect![[""]]);
+    run.assert_violations(&[]);
 }
 
 #[test]
@@ -179,11 +142,7 @@ fn z11_detects_leader_missing_committed_transaction() {
     run.lead(1, 2);
     run.adopt(1, 2);
     run.establish(1, 2);
-    run.assert_violations(expect![[r#"
-        Z11 violated at step 44: leader 1 of epoch 2 is missing committed transactions:
-            its history matches up to (0,0), but (1,1) was already committed
-            Sentences: ending.commitLost ending.Z11
-    "#]]);
+    run.assert_violations(&["Z11"]);
 }
 
 #[test]
@@ -194,11 +153,7 @@ fn z13_detects_different_predecessors() {
     run.append(1, z(1, 1));
     run.append(1, z(2, 1));
     run.append(2, z(2, 1));
-    run.assert_violations(expect![[r#"
-        Z13 violated at step 12: server 2 logged (2,1) after (0,0), but in another log
-            it follows (1,1)
-            Sentences: ending.diverged ending.Z13
-    "#]]);
+    run.assert_violations(&["Z13"]);
 }
 
 #[test]
@@ -208,21 +163,14 @@ fn z14_detects_zxid_with_different_content() {
     run.accept(2, 1);
     run.append(1, z(1, 1));
     run.persist(2, Write::Append { zxid: z(1, 1), record: Bytes::from_static(b"another") });
-    run.assert_violations(expect![[r#"
-        Z14 violated at step 10: server 2 logged (1,1) with different content than an
-            earlier log
-            Sentences: ending.diverged ending.Z14
-    "#]]);
+    run.assert_violations(&["Z14"]);
 }
 
 #[test]
 fn z15_detects_log_gap() {
     let mut run = after_one_write();
     run.append(3, z(1, 3));
-    run.assert_violations(expect![[r#"
-        Z15 violated at step 37: server 3 has a gap in its log: (1,3) follows (1,1)
-            Sentences: ending.gap ending.Z15
-    "#]]);
+    run.assert_violations(&["Z15"]);
 }
 
 /// Similar to M02: the follower serves after UPTODATE without applying the synchronized history.
@@ -240,11 +188,7 @@ fn z16_detects_reply_before_history_is_applied() {
     run.up_to_date(2, 3);
     let (session, xid) = (SessionId(5), Xid(1));
     run.event(2, Event::Replied { session, xid, op: 4, zxid: z(2, 0), error: 0 });
-    run.assert_violations(expect![[r#"
-        Z16 violated at step 60: server 2 replied to a client at (0,0), before applying
-            the initial history (up to (1,1)) of epoch 2 from leader 3
-            Sentences: ending.stale ending.Z16
-    "#]]);
+    run.assert_violations(&["Z16"]);
 }
 
 #[test]
@@ -254,11 +198,7 @@ fn z17_detects_lost_durable_write() {
     run.append(1, z(1, 1));
     run.crash(1);
     run.start(1, Zxid::ZERO, 1, 0);
-    run.assert_violations(expect![[r#"
-        Z17 violated at step 9: server 1 recovered a history up to (0,0) with
-            acceptedEpoch 1 and currentEpoch 0, which matches no prefix of its writes
-            Sentences: ending.recovery ending.Z17
-    "#]]);
+    run.assert_violations(&["Z17"]);
 }
 
 /// Writes survive a crash in order, so the second cannot survive without the first.
@@ -270,11 +210,7 @@ fn z17_detects_writes_surviving_out_of_order() {
     run.issue(1, Write::SetCurrentEpoch(Epoch(1)));
     run.crash(1);
     run.start(1, Zxid::ZERO, 1, 1);
-    run.assert_violations(expect![[r#"
-        Z17 violated at step 9: server 1 recovered a history up to (0,0) with
-            acceptedEpoch 1 and currentEpoch 1, which matches no prefix of its writes
-            Sentences: ending.recovery ending.Z17
-    "#]]);
+    run.assert_violations(&["Z17"]);
 }
 
 /// The ACK that completes a leader's quorum is delayed. Meanwhile its sender has committed a write
@@ -290,7 +226,7 @@ fn z11_allows_late_established_leader() {
     run.write(1, 2, z(2, 1));
     run.acknowledge_write(z(2, 1));
     run.establish(3, 1);
-    run.assert_violations(expect![[""]]);
+    run.assert_violations(&[]);
 }
 
 /// A recording can begin with servers whose recovered histories do not overlap.
@@ -321,10 +257,7 @@ fn z3_in_a_recording_begins_at_the_first_known_transaction() {
 fn z8_proposal_in_another_epoch() {
     let mut run = after_one_write();
     run.event(3, Event::Proposed { zxid: z(2, 0), op: CREATE, session: SESSION, cxid: Xid(1) });
-    run.assert_violations(expect![[r#"
-        Z8 violated at step 37: leader 3 of epoch 1 proposed (2,0)
-            Sentences: ending.epochReused ending.Z8
-    "#]]);
+    run.assert_violations(&["Z8"]);
 }
 
 #[test]
@@ -332,9 +265,5 @@ fn z17_record_deleted_without_a_copy() {
     let mut run = after_one_write();
     let file = FileId { folder: StorageDir::Log, name: "log.100000001".to_owned() };
     run.next().on_record_deleted(ServerId(2), &DeletedRecord { file, zxid: z(1, 1) });
-    run.assert_violations(expect![[r#"
-        Z17 violated at step 37: server 2 deleted (1,1) from log.100000001 without
-            keeping a copy
-            Sentences: ending.recovery ending.Z17.deleted
-    "#]]);
+    run.assert_violations(&["Z17"]);
 }

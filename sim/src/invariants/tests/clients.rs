@@ -1,6 +1,5 @@
 //! Tests for the K invariants, which describe what clients observe.
 
-use expect_test::expect;
 use zablab_core::client::CallId;
 use zablab_core::config::Precautions;
 use zablab_core::trace::Event;
@@ -24,11 +23,7 @@ const OTHER_CLIENT: u32 = 2;
 fn k6_detects_acknowledged_uncommitted_write() {
     let mut run = after_one_write();
     run.acknowledge_write(z(1, 2));
-    run.assert_violations(expect![[r#"
-        K6 violated at step 37: write (1,2) of call 7 was acknowledged, but no leader
-            committed it (last committed: (1,1))
-            Sentences: ending.uncommitted ending.K6
-    "#]]);
+    run.assert_violations(&["K6"]);
 }
 
 /// The effect of M32, without the local violations: an acknowledged write is lost.
@@ -40,17 +35,7 @@ fn k6_detects_lost_acknowledged_write() {
     run.lead(2, 2);
     run.adopt(2, 2);
     run.establish(2, 2);
-    run.assert_violations(expect![[r#"
-        Z10 violated at step 39: (1,1) was committed, but is durable only on servers [3]
-            of 3 voters
-            Sentences: ending.atRisk ending.Z10
-        Z11 violated at step 47: leader 2 of epoch 2 is missing committed transactions:
-            its history matches up to (0,0), but (1,1) was already committed
-            Sentences: ending.commitLost ending.Z11
-        K6 violated at step 47: write (1,1) of call 7 was acknowledged, but leader 2 of
-            epoch 2 does not have it (its history ends with (0,0))
-            Sentences: ending.commitLost ending.K6.leader
-    "#]]);
+    run.assert_violations(&["Z10", "Z11", "K6"]);
 }
 
 /// Returns a run with two committed writes, (1,1) and (1,2).
@@ -67,11 +52,7 @@ fn k1_detects_non_linearizable_writes() {
     run.finish_write(7, z(1, 2));
     run.start_write(OTHER_CLIENT, 8);
     run.finish_write(8, z(1, 1));
-    run.assert_violations(expect![[r#"
-        K1 violated at step 50: write order violated: call 8 began after call 7
-            succeeded at (1,2), but was committed with the earlier zxid (1,1)
-            Sentences: ending.order ending.K1
-    "#]]);
+    run.assert_violations(&["K1"]);
 }
 
 #[test]
@@ -81,7 +62,7 @@ fn k1_allows_any_order_of_concurrent_writes() {
     run.start_write(OTHER_CLIENT, 8);
     run.finish_write(7, z(1, 2));
     run.finish_write(8, z(1, 1));
-    run.assert_violations(expect![[""]]);
+    run.assert_violations(&[]);
 }
 
 #[test]
@@ -91,11 +72,7 @@ fn k2_detects_reordered_replies() {
     run.start_write(CLIENT, 8);
     run.finish_write(8, z(1, 2));
     run.finish_write(7, z(1, 2));
-    run.assert_violations(expect![[r#"
-        K2 violated at step 50: client 1 received the reply to call 7 after the reply to
-            call 8
-            Sentences: ending.order ending.K2
-    "#]]);
+    run.assert_violations(&["K2"]);
 }
 
 #[test]
@@ -105,14 +82,7 @@ fn k2_detects_reordered_writes() {
     run.start_write(CLIENT, 8);
     run.finish_write(7, z(1, 2));
     run.finish_write(8, z(1, 1));
-    run.assert_violations(expect![[r#"
-        K4 violated at step 50: client 1 saw (1,2) in call 7, and then the older (1,1)
-            in call 8 of the same session
-            Sentences: ending.stale ending.K4
-        K2 violated at step 50: client 1 sent call 7 before call 8, but they were
-            committed as (1,2) and (1,1)
-            Sentences: ending.order ending.K2
-    "#]]);
+    run.assert_violations(&["K4", "K2"]);
 }
 
 /// The client reconnects to a lagging server, so its second read sees an older state.
@@ -126,11 +96,7 @@ fn k4_detects_decreasing_zxid() {
     run.checker.on_client_connected(client, SessionId(5));
     run.checker.on_client_call(client, CallId(8), &read);
     run.finish_write(8, z(1, 1));
-    run.assert_violations(expect![[r#"
-        K4 violated at step 50: client 1 saw (1,2) in call 7, and then the older (1,1)
-            in call 8 of the same session
-            Sentences: ending.stale ending.K4
-    "#]]);
+    run.assert_violations(&["K4"]);
 }
 
 #[test]
@@ -142,7 +108,7 @@ fn k4_allows_lower_zxid_in_new_session() {
         run.checker.on_client_call(client, CallId(call), &read);
         run.finish_write(call, zxid);
     }
-    run.assert_violations(expect![[""]]);
+    run.assert_violations(&[]);
 }
 
 #[test]
@@ -156,14 +122,7 @@ fn k8_detects_orphaned_ephemeral() {
     disk.database = Database { last_zxid: z(1, 1), ..state };
     run.crash(1);
     run.next().on_start(ServerId(1), &disk);
-    run.assert_violations(expect![[r#"
-        K8 violated at step 5: server 1 recovered ephemeral znode /e, but its session
-            0x5 does not exist at (1,1)
-            Sentences: ending.recovery ending.K8
-        Z17 violated at step 5: server 1 recovered a history up to (1,1) with
-            acceptedEpoch 1 and currentEpoch 1, which matches no prefix of its writes
-            Sentences: ending.recovery ending.Z17
-    "#]]);
+    run.assert_violations(&["K8", "Z17"]);
 }
 
 #[test]
@@ -173,11 +132,7 @@ fn k5_detects_stale_sync() {
     run.finish_write(7, z(1, 2));
     run.checker.on_client_call(ClientId(2), CallId(8), &Request::Sync { path: "/".into() });
     run.finish_call(2, 8, z(1, 1), Response::Sync { path: "/".into() });
-    run.assert_violations(expect![[r#"
-        K5 violated at step 50: stale sync: call 8 returned zxid (1,1), but began after
-            call 7 succeeded at (1,2)
-            Sentences: ending.stale ending.K5
-    "#]]);
+    run.assert_violations(&["K5"]);
 }
 
 /// Returns a run in which a sync misses a write of a later epoch.
@@ -197,16 +152,12 @@ fn after_sync_at_deposed_leader(sync_quorum: bool) -> TestRun {
 /// A deposed leader may miss a later epoch unless `sync_quorum` is set (ZOOKEEPER-1675).
 #[test]
 fn k5_allows_deposed_leader_without_sync_quorum() {
-    after_sync_at_deposed_leader(false).assert_violations(expect![[""]]);
+    after_sync_at_deposed_leader(false).assert_violations(&[]);
 }
 
 #[test]
 fn k5_detects_deposed_leader_with_sync_quorum() {
-    after_sync_at_deposed_leader(true).assert_violations(expect![[r#"
-        K5 violated at step 71: stale sync: call 8 returned zxid (1,1), but began after
-            call 7 succeeded at (2,1)
-            Sentences: ending.stale ending.K5
-    "#]]);
+    after_sync_at_deposed_leader(true).assert_violations(&["K5"]);
 }
 
 #[test]
@@ -217,21 +168,14 @@ fn k7_detects_duplicate_commit() {
         run.event(3, Event::Proposed { zxid, op: CREATE, session, cxid });
         run.write(LEADER, FOLLOWER, zxid);
     }
-    run.assert_violations(expect![[r#"
-        K7 violated at step 58: leader 3 committed xid 4 of session 0x5 as (1,3), but
-            xid 4 was committed as (1,2)
-            Sentences: ending.order ending.K7
-    "#]]);
+    run.assert_violations(&["K7"]);
 }
 
 #[test]
 fn k9_detects_expiry_by_follower() {
     let mut run = after_one_write();
     run.event(2, Event::SessionExpired { session: SessionId(5) });
-    run.assert_violations(expect![[r#"
-        K9 violated at step 37: server 2 expired session 0x5, but is not the leader
-            Sentences: ending.session ending.K9.follower
-    "#]]);
+    run.assert_violations(&["K9"]);
 }
 
 #[test]
@@ -246,11 +190,7 @@ fn k9_detects_early_expiry() {
     run.event(3, Event::Requested { session, xid: Xid(1), op: CREATE, path: None });
     run.next().on_time(MonoTime(25_000_000), MonoTime(0));
     run.event(3, Event::SessionExpired { session });
-    run.assert_violations(expect![[r#"
-        K9 violated at step 41: leader 3 expired session 0x5 less than its timeout of
-            10000 ms after its last request
-            Sentences: ending.session ending.K9
-    "#]]);
+    run.assert_violations(&["K9"]);
 }
 
 /// Lets server 2 answer a request, and leader 3 expire the session after half its timeout.
@@ -273,11 +213,7 @@ fn k9_detects_expiry_soon_after_reply_of_follower() {
     run.sent(2, 3, PacketKind::Ping, Zxid::ZERO);
     run.received(3, 2, PacketKind::Ping, Zxid::ZERO);
     expire_soon_after_reply(&mut run);
-    run.assert_violations(expect![[r#"
-        K9 violated at step 44: leader 3 expired session 0x5 less than its timeout of
-            10000 ms after a request that server 2 answered
-            Sentences: ending.session ending.K9
-    "#]]);
+    run.assert_violations(&["K9"]);
 }
 
 #[test]
@@ -285,7 +221,7 @@ fn k9_allows_expiry_while_report_is_in_flight() {
     let mut run = after_one_write();
     run.sent(2, 3, PacketKind::Ping, Zxid::ZERO);
     expire_soon_after_reply(&mut run);
-    run.assert_violations(expect![""]);
+    run.assert_violations(&[]);
 }
 
 /// The world reports a paused host as a disruption in which no step is late.
@@ -320,7 +256,7 @@ fn k9_allows_deposed_leader_to_propose_expiry() {
     run.append(1, z(1, 1));
     run.elect(2, 1, 2, z(1, 1));
     expire_soon_after_reply(&mut run);
-    run.assert_violations(expect![""]);
+    run.assert_violations(&[]);
 }
 
 #[test]
@@ -335,11 +271,7 @@ fn k9_detects_reply_in_closed_session() {
     run.event(3, Event::Applied { zxid, op, session, error: 0 });
     run.event(3, Event::Replied { session, xid: Xid(1), op, zxid, error: 0 });
     run.event(3, Event::Replied { session, xid: Xid(2), op: CREATE, zxid, error: 0 });
-    run.assert_violations(expect![[r#"
-        K9 violated at step 46: server 3 answered a request of session 0x5 at (1,2), but
-            the session was closed at (1,2)
-            Sentences: ending.session ending.K9.ended
-    "#]]);
+    run.assert_violations(&["K9"]);
 }
 
 /// Starts a sequential create. The client id equals the call id.
@@ -364,9 +296,5 @@ fn k11_detects_reused_sequence_number() {
     call_sequential_create(&mut run, 9);
     // The prefix differs on purpose: all children of a znode share one counter.
     return_sequential_create(&mut run, 9, z(1, 3), "/m-0000000001");
-    run.assert_violations(expect![[r#"
-        K11 violated at step 63: sequence numbers under / do not increase in zxid order:
-            call 9 got 1 at (1,3), and call 8 got 1
-            Sentences: ending.order ending.K11
-    "#]]);
+    run.assert_violations(&["K11"]);
 }

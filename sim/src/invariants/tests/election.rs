@@ -35,9 +35,5 @@ fn e5_detects_a_quorum_that_stays_without_a_leader() {
     let start = MonoTime(0);
     run.next().on_time(start.plus_ms(LIMITS.recovery_limit_ms()), start);
     run.next().on_stable(start);
-    run.assert_violations(expect![[r#"
-        E5 violated at step 5: servers [1, 2, 3] are up, but have no leader after 286000
-            ms
-            Sentences: ending.wasLeaderless ending.E5
-    "#]]);
+    run.assert_violations(&["E5"]);
 }

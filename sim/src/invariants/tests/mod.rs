@@ -15,7 +15,6 @@ mod report;
 mod watches;
 
 use bytes::Bytes;
-use expect_test::{Expect, expect};
 use zablab_core::client::CallId;
 use zablab_core::quorum::Quorums;
 use zablab_core::storage::{Recovered, Write};
@@ -227,9 +226,10 @@ impl TestRun {
     }
 
     /// Ends the run and compares its violations with `expected`.
-    fn assert_violations(mut self, expected: Expect) {
+    #[track_caller]
+    fn assert_violations(mut self, invariants: &[&str]) {
         self.next().on_end();
-        expected.assert_eq(&report::report(&self.checker));
+        report::assert_violations(&self.checker, invariants);
     }
 }
 
@@ -284,7 +284,7 @@ fn correct_run_has_no_violations() {
     run.up_to_date(1, 2);
     run.write(2, 1, z(2, 2));
     run.acknowledge_write(z(2, 2));
-    run.assert_violations(expect![[""]]);
+    run.assert_violations(&[]);
 }
 
 /// Returns a run with one committed write. Server 3 leads epoch 1, and server 2 follows.

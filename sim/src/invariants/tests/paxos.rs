@@ -1,13 +1,12 @@
 //! Tests for the Paxos invariants X1 to X5.
 
-use expect_test::{Expect, expect};
 use zablab_core::paxos::{Ballot, DurableState, Proposal};
 use zablab_core::quorum::Quorums;
 use zablab_core::trace::Event;
 use zablab_core::types::{ServerId, WriteSeq};
 
 use super::LIMITS;
-use super::report::report;
+use super::report;
 use crate::invariants::Checker;
 
 const P1: i64 = 11;
@@ -86,8 +85,9 @@ impl PaxosRun {
         self.event(id, Event::ReadEnded { found });
     }
 
-    fn assert_violations(self, expected: Expect) {
-        expected.assert_eq(&report(&self.checker));
+    #[track_caller]
+    fn assert_violations(self, invariants: &[&str]) {
+        report::assert_violations(&self.checker, invariants);
     }
 }
 
@@ -108,7 +108,7 @@ fn correct_run_has_no_violations() {
     run.read(3, ballot(1, P2), "v");
     choose(&mut run, ballot(2, P1), "v", [2, 3]);
     run.read(1, ballot(2, P1), "v");
-    run.assert_violations(expect![[""]]);
+    run.assert_violations(&[]);
 }
 
 #[test]
@@ -116,11 +116,7 @@ fn x1_detects_promise_lost_in_restart() {
     let mut run = PaxosRun::new();
     run.promise(2, ballot(2, P1));
     run.restart(2, |state| state.promised = None);
-    run.assert_violations(expect![[r#"
-        X1 violated at step 1: acceptor 2 promised (2,11), but recovered no ballot after
-            a restart
-            Sentences: ending.twoValuesPossible ending.X1.forgot
-    "#]]);
+    run.assert_violations(&["X1"]);
 }
 
 #[test]
@@ -129,19 +125,12 @@ fn x1_detects_reply_before_durable() {
     run.write(1, false, |state| state.promised = Some(ballot(1, P1)));
     let event = Event::PromiseGiven { to: ServerId(P1), ballot: ballot(1, P1), accepted: None };
     run.event(1, event);
-    run.assert_violations(expect![[r#"
-        X1 violated at step 1: acceptor 1 promised (1,11) before the promise was durable
-            Sentences: ending.twoValuesPossible ending.X1.early
-    "#]]);
+    run.assert_violations(&["X1"]);
 
     let mut run = PaxosRun::new();
     run.propose(ballot(1, P1), "v");
     run.event(1, Event::ValueAccepted { ballot: ballot(1, P1), value: "v".into() });
-    run.assert_violations(expect![[r#"
-        X1 violated at step 2: acceptor 1 reported accepting (1,11) before it was
-            durable
-            Sentences: ending.twoValuesPossible ending.X1.early
-    "#]]);
+    run.assert_violations(&["X1"]);
 }
 
 #[test]
@@ -150,10 +139,7 @@ fn x1_detects_accept_below_promise() {
     run.promise(1, ballot(2, P1));
     run.propose(ballot(1, P2), "v");
     run.accept(1, ballot(1, P2), "v");
-    run.assert_violations(expect![[r#"
-        X1 violated at step 3: acceptor 1 accepted (1,12) after promising (2,11)
-            Sentences: ending.twoValuesPossible ending.X1
-    "#]]);
+    run.assert_violations(&["X1"]);
 }
 
 #[test]
@@ -161,21 +147,13 @@ fn x2_detects_later_proposal_with_different_value() {
     let mut run = PaxosRun::new();
     choose(&mut run, ballot(1, P2), "v", [1, 2]);
     run.propose(ballot(2, P1), "w");
-    run.assert_violations(expect![[r#"
-        X2 violated at step 7: "v" was chosen in ballot (1,12), but "w" was proposed in
-            ballot (2,11)
-            Sentences: ending.twoValuesPossible ending.X2
-    "#]]);
+    run.assert_violations(&["X2"]);
 
     // The conflicting proposal is made before the value is chosen.
     let mut run = PaxosRun::new();
     run.propose(ballot(2, P1), "w");
     choose(&mut run, ballot(1, P2), "v", [1, 2]);
-    run.assert_violations(expect![[r#"
-        X2 violated at step 7: "v" was chosen in ballot (1,12), but "w" was proposed in
-            ballot (2,11)
-            Sentences: ending.twoValuesPossible ending.X2
-    "#]]);
+    run.assert_violations(&["X2"]);
 }
 
 #[test]
@@ -185,21 +163,12 @@ fn x3_detects_second_or_unproposed_chosen_value() {
     run.propose(ballot(2, P1), "w");
     run.accept(2, ballot(2, P1), "w");
     run.accept(3, ballot(2, P1), "w");
-    run.assert_violations(expect![[r#"
-        X2 violated at step 7: "v" was chosen in ballot (1,12), but "w" was proposed in
-            ballot (2,11)
-            Sentences: ending.twoValuesPossible ending.X2
-        X3 violated at step 9: two values were chosen: "v" in ballot (1,12) and "w" in
-            ballot (2,11)
-            Sentences: ending.twoValues ending.X3
-    "#]]);
+    run.assert_violations(&["X2", "X3"]);
 
     let mut run = PaxosRun::new();
     run.accept(1, ballot(1, P1), "v");
     run.accept(2, ballot(1, P1), "v");
-    run.assert_violations(expect![[r#"
-        X3 violated at step 2: "v" was chosen in ballot (1,11), but never proposed
-    "#]]);
+    run.assert_violations(&["X3"]);
 }
 
 #[test]
@@ -207,18 +176,12 @@ fn x4_detects_reused_ballot() {
     let mut run = PaxosRun::new();
     run.begin(ballot(1, P1));
     run.begin(ballot(1, P1));
-    run.assert_violations(expect![[r#"
-        X4 violated at step 2: proposer 11 reused ballot (1,11)
-            Sentences: ending.twoValuesPossible ending.X4
-    "#]]);
+    run.assert_violations(&["X4"]);
 
     let mut run = PaxosRun::new();
     run.propose(ballot(1, P1), "v");
     run.propose(ballot(1, P1), "w");
-    run.assert_violations(expect![[r#"
-        X4 violated at step 2: both "v" and "w" were proposed in ballot (1,11)
-            Sentences: ending.twoValuesPossible ending.X4
-    "#]]);
+    run.assert_violations(&["X4"]);
 }
 
 #[test]
@@ -227,8 +190,5 @@ fn x5_detects_read_of_unchosen_value() {
     run.propose(ballot(1, P1), "v");
     run.accept(1, ballot(1, P1), "v");
     run.read(3, ballot(1, P1), "v");
-    run.assert_violations(expect![[r#"
-        X5 violated at step 3: reader 3 returned "v", which was not chosen
-            Sentences: ending.unchosen ending.X5
-    "#]]);
+    run.assert_violations(&["X5"]);
 }

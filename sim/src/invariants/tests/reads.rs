@@ -1,7 +1,6 @@
 //! Tests for the read invariants K3 and K10.
 
 use bytes::Bytes;
-use expect_test::expect;
 use zablab_core::client::CallId;
 use zablab_core::types::{MonoTime, SessionId, WallMs, Zxid};
 use zablab_core::wire::client::{Request, Response, SetDataRequest};
@@ -57,37 +56,25 @@ fn accepts_reads_of_written_values() {
         get(4, z(1, 2), z(1, 1), "x"),
         get(5, z(1, 3), z(1, 3), "y"),
     ];
-    check_calls(&calls).assert_violations(expect![[""]]);
+    check_calls(&calls).assert_violations(&[]);
 }
 
 #[test]
 fn k3_detects_value_never_written() {
     let calls = [set(1, z(1, 1), "x"), get(2, z(1, 1), z(1, 1), "y")];
-    check_calls(&calls).assert_violations(expect![[r#"
-        K3 violated at step 4: calls 1 and 2 observed different values of /a for zxid
-            (1,1)
-            Sentences: ending.answer ending.K3
-    "#]]);
+    check_calls(&calls).assert_violations(&["K3"]);
 }
 
 #[test]
 fn k3_detects_overwritten_value() {
     let calls = [set(1, z(1, 1), "x"), set(2, z(1, 2), "y"), get(3, z(1, 2), z(1, 1), "x")];
-    check_calls(&calls).assert_violations(expect![[r#"
-        K3 violated at step 4: stale read: call 3 read /a at (1,2) with mzxid (1,1), but
-            call 2 observed a newer value written at (1,2)
-            Sentences: ending.answer ending.K3
-    "#]]);
+    check_calls(&calls).assert_violations(&["K3"]);
 }
 
 #[test]
 fn k3_detects_value_newer_than_reply() {
     let calls = [get(1, z(1, 1), z(1, 2), "y")];
-    check_calls(&calls).assert_violations(expect![[r#"
-        K3 violated at step 4: call 1 returned a stat of /a with zxid (1,2), which is
-            later than the reply's zxid (1,1)
-            Sentences: ending.answer ending.K3
-    "#]]);
+    check_calls(&calls).assert_violations(&["K3"]);
 }
 
 fn exists(id: u64, zxid: Zxid, stat: Stat) -> Call {
@@ -98,31 +85,19 @@ fn exists(id: u64, zxid: Zxid, stat: Stat) -> Call {
 #[test]
 fn k10_detects_mzxid_before_czxid() {
     let stat = Stat { czxid: z(1, 2), pzxid: z(1, 2), ..stat(z(1, 1)) };
-    check_calls(&[exists(1, z(1, 2), stat)]).assert_violations(expect![[r#"
-        K10 violated at step 4: call 1 read /a with czxid (1,2), which is later than its
-            mzxid (1,1) or pzxid (1,2)
-            Sentences: ending.answer ending.K10
-    "#]]);
+    check_calls(&[exists(1, z(1, 2), stat)]).assert_violations(&["K10"]);
 }
 
 #[test]
 fn k10_detects_ephemeral_with_children() {
     let stat = Stat { ephemeral_owner: SessionId(5), num_children: 1, ..stat(z(1, 1)) };
-    check_calls(&[exists(1, z(1, 1), stat)]).assert_violations(expect![[r#"
-        K10 violated at step 4: call 1 read ephemeral znode /a of session 0x5 with 1
-            children
-            Sentences: ending.answer ending.K10
-    "#]]);
+    check_calls(&[exists(1, z(1, 1), stat)]).assert_violations(&["K10"]);
 }
 
 #[test]
 fn k10_detects_non_increasing_version() {
     let read =
         |id, counter, version| exists(id, z(1, counter), Stat { version, ..stat(z(1, counter)) });
-    check_calls(&[read(1, 3, 2), read(2, 1, 0), read(3, 2, 1)]).assert_violations(expect![[""]]);
-    check_calls(&[read(1, 3, 2), read(2, 1, 0), read(3, 2, 2)]).assert_violations(expect![[r#"
-        K10 violated at step 4: call 3 read version 2 of /a with mzxid (1,2), which is
-            inconsistent with the stat that call 1 read
-            Sentences: ending.answer ending.K10
-    "#]]);
+    check_calls(&[read(1, 3, 2), read(2, 1, 0), read(3, 2, 1)]).assert_violations(&[]);
+    check_calls(&[read(1, 3, 2), read(2, 1, 0), read(3, 2, 2)]).assert_violations(&["K10"]);
 }

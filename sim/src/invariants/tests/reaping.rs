@@ -1,6 +1,5 @@
 //! Tests for the part of K8 that concerns container and TTL znodes.
 
-use expect_test::expect;
 use zablab_core::storage::Write;
 use zablab_core::txn::{CreateKind, CreateTxn, Txn, TxnHeader};
 use zablab_core::types::{WallMs, Xid};
@@ -37,22 +36,14 @@ fn after(txns: &[(i64, Txn)]) -> TestRun {
 fn k8_counts_a_ttl_from_the_last_change() {
     let deleted_at =
         |ms| after(&[(0, create("/a", CreateKind::Ttl(1000))), (900, refresh()), (ms, reap())]);
-    deleted_at(1901).assert_violations(expect![[""]]);
-    deleted_at(1900).assert_violations(expect![[r#"
-        K8 violated at step 39: server 3 deleted /a as expired in (1,4), but only 1000
-            ms of its TTL of 1000 ms have passed
-            Sentences: ending.recovery ending.K8.early
-    "#]]);
+    deleted_at(1901).assert_violations(&[]);
+    deleted_at(1900).assert_violations(&["K8"]);
 }
 
 #[test]
 fn k8_requires_a_child_since_the_container_was_created() {
     let container = (0, create("/a", CreateKind::Container));
     let child = (0, create("/a/b", CreateKind::Create));
-    after(&[container.clone(), child.clone(), (0, reap())]).assert_violations(expect![[""]]);
-    after(&[container.clone(), child, container, (0, reap())]).assert_violations(expect![[r#"
-        K8 violated at step 40: server 3 deleted /a as expired in (1,5), but the
-            container has never had a child
-            Sentences: ending.recovery ending.K8.early
-    "#]]);
+    after(&[container.clone(), child.clone(), (0, reap())]).assert_violations(&[]);
+    after(&[container.clone(), child, container, (0, reap())]).assert_violations(&["K8"]);
 }

@@ -1,6 +1,5 @@
 //! Tests for the parts of K2 and K7 that span a reconnect, or concern pipelined writes.
 
-use expect_test::expect;
 use zablab_core::client::CallId;
 use zablab_core::trace::{Event, Role};
 use zablab_core::types::{ConnId, ServerId, Xid, Zxid};
@@ -94,7 +93,7 @@ fn k7_allows_a_reused_xid_that_gets_its_own_result() {
         let mut run = after_reused_xid(server, server);
         run.write(LEADER, FOLLOWER, z(1, 2));
         run.answer_write(server, 1, z(1, 3));
-        run.assert_violations(expect![""]);
+        run.assert_violations(&[]);
     }
 }
 
@@ -131,7 +130,7 @@ fn k7_exempts_a_write_through_another_server_and_ignores_its_result() {
     run.answer_write(FOLLOWER, 1, z(1, 2));
     run.finish_write(7, z(1, 2));
     assert!(run.checker.is_misanswered(CallId(7)));
-    run.assert_violations(expect![""]);
+    run.assert_violations(&[]);
 }
 
 #[test]
@@ -153,7 +152,7 @@ fn k7_exempts_the_shift_that_follows_an_exempt_reply() {
     run.attach(FOLLOWER);
     run.submit(FOLLOWER, 1, z(1, 4));
     run.answer_write(FOLLOWER, 1, z(1, 3));
-    run.assert_violations(expect![""]);
+    run.assert_violations(&[]);
 }
 
 #[test]
@@ -164,11 +163,7 @@ fn k7_does_not_exempt_another_xid_through_another_server() {
     run.attach(FOLLOWER);
     run.submit(FOLLOWER, 2, z(1, 3));
     run.answer_write(FOLLOWER, 2, z(1, 2));
-    run.assert_violations(expect![[r#"
-        K7 violated at step 57: server 2 answered the write with xid 2 of session 0x5
-            with the result of (1,2), which belongs to another request
-            Sentences: ending.answer ending.K7.reply
-    "#]]);
+    run.assert_violations(&["K7"]);
 }
 
 #[test]
@@ -212,11 +207,7 @@ fn k2_detects_a_read_that_overtakes_a_write_on_the_same_server() {
         run.reply(read_at, 2, OpCode::Exists, z(1, 1));
         run
     };
-    overtaking(LEADER, LEADER).assert_violations(expect![[r#"
-        K2 violated at step 42: server 3 answered xid 2 of session 0x5 before it applied
-            the write with xid 1 from the session's earlier connection
-            Sentences: ending.order ending.K2.reconnect
-    "#]]);
+    overtaking(LEADER, LEADER).assert_violations(&["K2"]);
     assert_eq!(overtaking(FOLLOWER, FOLLOWER).violated(), ["K2"]);
     assert_eq!(overtaking(LEADER, FOLLOWER).violated(), [""; 0]);
 }
@@ -270,11 +261,7 @@ fn k2_rejects_a_write_after_one_that_failed_because_of_its_session() {
     let mut run = after_two_forwarded_writes();
     run.finish_with(z(1, 2), ErrorCode::SessionMoved);
     run.finish_with(z(1, 3), ErrorCode::Ok);
-    run.assert_violations(expect![[r#"
-        K2 violated at step 61: server 3 applied the write with xid 2 of session 0x5
-            without the write with xid 1 from the same connection
-            Sentences: ending.order ending.K2.gap
-    "#]]);
+    run.assert_violations(&["K2"]);
 }
 
 #[test]

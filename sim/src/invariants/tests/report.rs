@@ -1,10 +1,13 @@
-//! Prints a checker's violations, each with the sentences of its ending.
+//! Pins a checker's violations in `reports.txt`, each with the sentences of its ending.
 //!
 //! No known bug causes some of these violations by itself, so only these runs have their sentences.
 
 #[path = "../../../tests/truth/endings/findings.rs"]
 mod findings;
 
+use std::cell::Cell;
+
+use zablab_cli::testing::pinned;
 use zablab_core::types::ServerId;
 
 use crate::frames::ending::sentences_of_violation;
@@ -14,9 +17,35 @@ use crate::simulation::ids::Host;
 use crate::simulation::world::history::ViolationContext;
 
 const COLUMNS_MAX: usize = 80;
+const REPORTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/src/invariants/tests/reports.txt");
 
-/// Returns the text that the tests record. Panics if a sentence does not state its finding.
-pub(super) fn report(checker: &Checker) -> String {
+thread_local! {
+    /// The number of reports that the running test has pinned.
+    static REPORT_COUNT: Cell<u32> = const { Cell::new(0) };
+}
+
+/// Asserts that exactly these invariants are violated, and pins the report under the test's name.
+#[track_caller]
+pub(super) fn assert_violations(checker: &Checker, invariants: &[&str]) {
+    let text = report(checker);
+    let violated: Vec<&str> = checker.violations().iter().map(|it| it.invariant.id()).collect();
+    assert_eq!(violated, invariants, "{text}");
+    if violated.is_empty() {
+        return;
+    }
+
+    let thread = std::thread::current();
+    let name = thread.name().and_then(|name| name.strip_prefix("invariants::tests::"));
+    let mut heading = name.expect("a test's thread has the test's name").to_owned();
+    REPORT_COUNT.set(REPORT_COUNT.get() + 1);
+    if REPORT_COUNT.get() > 1 {
+        heading += &format!(" ({})", REPORT_COUNT.get());
+    }
+    pinned::check_section(REPORTS, &heading, &text);
+}
+
+/// Returns the text that the tests pin. Panics if a sentence does not state its finding.
+fn report(checker: &Checker) -> String {
     let mut text = String::new();
     for violation in checker.violations() {
         text += &wrap_text(&violation.to_string());

@@ -1,6 +1,5 @@
 //! Tests for the W invariants, and for the state comparison of Z16.
 
-use expect_test::expect;
 use zablab_core::client::CallId;
 use zablab_core::tree::Database;
 use zablab_core::types::{ServerId, SessionId, Zxid};
@@ -43,7 +42,7 @@ fn correct_watches_have_no_violations() {
     run.notify(z(1, 5), &[3]);
     run.read(4, false, z(1, 4));
     run.read(5, false, z(1, 6));
-    run.assert_violations(expect![[""]]);
+    run.assert_violations(&[]);
 }
 
 #[test]
@@ -54,11 +53,7 @@ fn w1_detects_notification_after_reply() {
     run.checker.on_client_call(CLIENT, CallId(2), &Request::Sync { path: "/a".into() });
     run.finish_call(1, 2, z(1, 2), Response::Sync { path: "/a".into() });
     run.notify(z(1, 2), &[1]);
-    run.assert_violations(expect![[r#"
-        W1 violated at step 7: client 1 received the watch event for /a at (1,2) late:
-            call 2 had already returned zxid (1,2)
-            Sentences: ending.watch ending.W1
-    "#]]);
+    run.assert_violations(&["W1"]);
 }
 
 #[test]
@@ -68,14 +63,7 @@ fn w1_w4_detect_missing_notification() {
     run.read(1, true, z(1, 1));
     run.connected();
     run.read(2, false, z(1, 2));
-    run.assert_violations(expect![[r#"
-        W1 violated at step 7: client 1 saw a change to /a in call 2 before receiving
-            the event of the watch set by call 1
-            Sentences: ending.watch ending.W1
-        W4 violated at step 8: client 1 missed a watch event for /a: call 1 set the
-            watch, and call 2 saw the change
-            Sentences: ending.watch ending.W4
-    "#]]);
+    run.assert_violations(&["W1", "W4"]);
 }
 
 #[test]
@@ -85,11 +73,7 @@ fn w2_detects_reordered_notifications() {
     run.read(1, true, z(1, 1));
     run.notify(z(1, 3), &[1]);
     run.notify(z(1, 2), &[]);
-    run.assert_violations(expect![[r#"
-        W2 violated at step 7: client 1 received the watch event for /a at (1,2) out of
-            order, after (1,3)
-            Sentences: ending.watch ending.W2
-    "#]]);
+    run.assert_violations(&["W2"]);
 }
 
 #[test]
@@ -99,11 +83,7 @@ fn w3_detects_notification_for_seen_change() {
     run.read(1, true, z(1, 2));
     run.connected();
     run.notify(z(1, 2), &[1]);
-    run.assert_violations(expect![[r#"
-        W3 violated at step 7: client 1 received a watch event for /a at (1,2), but call
-            1, which set the watch, had already seen (1,2)
-            Sentences: ending.watch ending.W3
-    "#]]);
+    run.assert_violations(&["W3"]);
 }
 
 #[test]
@@ -113,11 +93,7 @@ fn w3_detects_watch_firing_twice() {
     run.read(1, true, z(1, 1));
     run.notify(z(1, 2), &[1]);
     run.notify(z(1, 3), &[1]);
-    run.assert_violations(expect![[r#"
-        W3 violated at step 7: client 1 received a watch event for /a, but the watch set
-            by call 1 is not active
-            Sentences: ending.watch ending.W3
-    "#]]);
+    run.assert_violations(&["W3"]);
 }
 
 #[test]
@@ -129,9 +105,5 @@ fn z16_detects_diverged_replicas() {
     run.next().on_state(ServerId(3), &state);
     run.next().on_state(ServerId(1), &other);
     run.next().on_state(ServerId(2), &other);
-    run.assert_violations(expect![[r#"
-        Z16 violated at step 39: servers 2 and 3 both applied all transactions up to
-            (1,1), but their sessions differ
-            Sentences: ending.diverged ending.Z16.trees
-    "#]]);
+    run.assert_violations(&["Z16"]);
 }

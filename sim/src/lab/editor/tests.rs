@@ -1,6 +1,5 @@
 //! Tests of the editor's requests.
 
-use expect_test::expect;
 use zablab_core::types::ServerId;
 
 use super::edit;
@@ -47,17 +46,14 @@ fn an_exam_example_becomes_script_lines_and_keeps_comments() {
     let down = [1, 2].map(|sid| Change::Up { sid: ServerId(sid), on: false });
     let scenario =
         changed(NEW, [Change::Servers { count: 5 }].into_iter().chain(zxids).chain(down));
-    expect![[r#"
-        zablab script 2
-        # Exam 2
-        given servers 5 # the size
-        given log 4,5: 1:1..1:8
-        given log 1..3: 1:1..1:9
-
-        start 3..5
-        c1: connect 1,2,3,4,5
-    "#]]
-    .assert_eq(&scenario.script);
+    let expected = "zablab script 2\n\
+        # Exam 2\n\
+        given servers 5 # the size\n\
+        given log 4,5: 1:1..1:8\n\
+        given log 1..3: 1:1..1:9\n\n\
+        start 3..5\n\
+        c1: connect 1,2,3,4,5\n";
+    assert_eq!(scenario.script, expected);
     assert_eq!((scenario.setup.voters_up, scenario.setup.quorum), (3, Some(3)));
     assert_holds(&scenario, "run until leads(3) within 5s");
 }
@@ -154,19 +150,16 @@ fn a_zoo_cfg_sets_servers_and_timing_and_reports_the_rest() {
                 server.0=a:1:2\nserver.1=b:1:2\nserver.2=c:1:2\nserver.7=d:1:2:observer;2181\n";
     let before = changed(NEW, [setting("minSessionTimeout", "100")]);
     let scenario = changed(&before.script, [zoo_cfg(file)]);
-    expect![[r#"
-        zablab script 2
-        # Exam 2
-        given servers 4 # the size
-        given observers 4
-        given tick 500ms
-        given init-limit 20
-        given sync-limit 2
-
-        start all
-        c1: connect 1,2,3,4
-    "#]]
-    .assert_eq(&scenario.script);
+    let expected = "zablab script 2\n\
+        # Exam 2\n\
+        given servers 4 # the size\n\
+        given observers 4\n\
+        given tick 500ms\n\
+        given init-limit 20\n\
+        given sync-limit 2\n\n\
+        start all\n\
+        c1: connect 1,2,3,4\n";
+    assert_eq!(scenario.script, expected);
     let report = scenario.zoo_cfg.expect("a report");
     assert_eq!(report.ignored, ["dataDir"]);
     let notes: Vec<IssueCode> = report.notes.iter().map(|note| note.code).collect();
@@ -259,17 +252,17 @@ fn an_exported_script_keeps_comments_and_unplayed_lines() {
     };
     assert_eq!(export_after(vec![Request::Open(Source::Played(source.to_owned()))]), source);
     let seek = Request::Seek { branch: 0, position: 10, forget: false };
-    expect![[r#"
-        zablab script 2
-        # Why
-        start all
-        step 7
-        pause 1
-
-        # The original script continued differently:
-        # run until leads(3) within 5s # elected
-        # Fail over
-        # crash 3
-    "#]]
-    .assert_eq(&export_after(vec![seek, Request::Act { line: "pause 1".into(), at_us: None }]));
+    let expected = "zablab script 2\n\
+        # Why\n\
+        start all\n\
+        step 7\n\
+        pause 1\n\n\
+        # The original script continued differently:\n\
+        # run until leads(3) within 5s # elected\n\
+        # Fail over\n\
+        # crash 3\n";
+    assert_eq!(
+        export_after(vec![seek, Request::Act { line: "pause 1".into(), at_us: None }]),
+        expected
+    );
 }

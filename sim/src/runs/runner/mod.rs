@@ -167,12 +167,12 @@ pub fn trace_hash(script: &Script, seed: u64) -> Result<u64, Box<RunError>> {
     Ok(TraceHash::new(runner.world().revision()).with_events(&runner.events).value())
 }
 
-/// Returns the script text with its output blocks updated and everything else unchanged.
-pub fn rewrite(text: &str, script: &Script, played: &CompletedRun) -> String {
+/// Returns the script text with these outputs, by line number, in its blocks. Everything else is
+/// unchanged.
+pub fn rewrite(text: &str, script: &Script, outputs: &SortedMap<u32, Vec<String>>) -> String {
     let mut replaced = SortedMap::new();
     for line in &script.lines {
-        if let Some(block) = &line.expected {
-            let output = played.outputs.get(&line.number).cloned().unwrap_or_default();
+        if let (Some(block), Some(output)) = (&line.expected, outputs.get(&line.number)) {
             replaced.insert(block.number, (block.lines.len(), output));
         }
     }
@@ -186,7 +186,7 @@ pub fn rewrite(text: &str, script: &Script, played: &CompletedRun) -> String {
             for _ in 0..*old {
                 lines.next();
             }
-            for line in output {
+            for line in *output {
                 // Writing to a string cannot fail.
                 let _ = writeln!(result, "{line}");
             }
@@ -403,6 +403,11 @@ impl ScriptRunner {
         command: &Command,
         expected: Option<&OutputBlock>,
     ) -> Result<(), Failure> {
+        // Its output needs the messages, which only `zablab-sim` has.
+        if matches!(command, Command::Report(_)) {
+            return Ok(());
+        }
+
         let output = self.run_command(command)?;
         self.check_invariants()?;
         if let Some((budget, start)) = &self.budget {
@@ -450,6 +455,7 @@ impl ScriptRunner {
             | Command::Fail { .. }
             | Command::Advise { .. }
             | Command::Allow(_)
+            | Command::Report(_)
             | Command::ExpectUnreached
             | Command::ExpectViolation(_) => {}
         }

@@ -30,6 +30,7 @@ use crate::script::syntax::ast::{
     Command, Given, Line, OutputBlock, Predicate, Prediction, Script,
 };
 use crate::script::syntax::fault_budget::FaultBudget;
+use crate::script::syntax::report::Report;
 use crate::script::syntax::request_budget::RequestBudget;
 use crate::script::syntax::version::Version;
 use crate::script::{LINES_MAX, SCRIPT_LEN_MAX};
@@ -285,7 +286,10 @@ fn parse_command(tokens: &mut Tokens) -> Result<Command, SyntaxError> {
         "goal" => Command::Goal { name: tokens.word("a name")?, predicate: predicate(tokens)? },
         "fail" => Command::Fail { name: tokens.word("a name")?, predicate: predicate(tokens)? },
         "advise" => Command::Advise { name: tokens.word("a name")?, predicate: predicate(tokens)? },
-        _ => Command::from(action(word, tokens)?.read_duration(tokens)?),
+        _ => match Report::read(word, tokens)? {
+            Some(report) => Command::Report(report),
+            None => Command::from(action(word, tokens)?.read_duration(tokens)?),
+        },
     };
     tokens.expect_end()?;
     Ok(command)

@@ -16,6 +16,7 @@ pub(crate) use super::client_action::{ClientAction, MultiPart};
 pub use super::client_action::{Data, Read, Write};
 use super::fault_budget::FaultBudget;
 pub use super::reconfig::Reconfig;
+use super::report::Report;
 use super::vocabulary::{ClientFn, NodeFn, PaxosFn, ServerFn};
 
 /// A parsed script.
@@ -74,6 +75,7 @@ impl Script {
                 | Command::Advance(_)
                 | Command::Mark(_)
                 | Command::Allow(_)
+                | Command::Report(_)
                 | Command::ExpectUnreached
                 | Command::ExpectViolation(_) => {}
             }
@@ -172,6 +174,8 @@ pub enum Command {
     ExpectUnreached,
     /// Allows violations of this invariant, and requires one by the end of the script.
     ExpectViolation(String),
+    /// Describes the run so far, in the words of `zablab-sim`.
+    Report(Report),
 }
 
 impl Command {

@@ -9,6 +9,7 @@ pub(crate) mod fault_budget;
 pub(crate) mod print;
 pub(crate) mod random_args;
 pub(crate) mod reconfig;
+pub(crate) mod report;
 pub(crate) mod request_budget;
 pub(crate) mod sizes;
 pub(crate) mod version;

@@ -42,6 +42,7 @@ impl Display for Command {
             Command::Allow(budget) => write!(f, "allow {budget}"),
             Command::ExpectUnreached => f.write_str("expect-unreached"),
             Command::ExpectViolation(id) => write!(f, "expect-violation {id}"),
+            Command::Report(report) => write!(f, "{report}"),
         }
     }
 }

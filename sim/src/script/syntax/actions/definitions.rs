@@ -51,13 +51,10 @@ fn listings() -> String {
 }
 
 #[test]
-fn action_definitions_are_up_to_date() {
+fn action_definitions_are_pinned() {
     let fresh = HEADER.to_owned() + &forms() + &listings();
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../www/src/engine/action-definitions.ts");
-    if std::env::var_os("REWRITE").is_some() {
-        std::fs::write(path, &fresh).expect("the file is writable");
-    }
-    assert_eq!(std::fs::read_to_string(path).unwrap_or_default(), fresh, "run with REWRITE=1");
+    zablab_cli::testing::pinned::check_file(path, &fresh);
 }
 
 #[test]
