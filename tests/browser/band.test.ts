@@ -5,17 +5,28 @@ import { expect } from "vitest";
 import { sweepOf } from "../../www/tests/support/part";
 import { Dice } from "../../www/tests/support/wander";
 import { freePlayScript } from "../../www/src/engine/model/setups/free-play";
-import { METRICS } from "../../www/src/stage/ensemble/layout/sizes";
+import { serverWidthMin } from "./boxes";
 import { prepare, reach } from "./core";
 import { test } from "./fixtures";
-import { axeFindings, SIZES } from "./harness";
+import { expectAccessible, SIZES } from "./harness";
 import { opened } from "./reader";
+import { anyOf, en, inOrder } from "./wording";
 
 const LAPTOP = { width: 1366, height: 768 };
 const FRAMES_PER_ACTION = 40;
 
+const TALLIES = ["votes", "anyVotes", "reports", "promises", "synced", "acks"] as const;
+/** Sources of the patterns that `disagreements` looks for. It replaces their words in capitals. */
+const PATTERNS = {
+  committed: en.like("stage.committed", { zxid: "ZXID" }).source,
+  lastElection: en.like("band.lastElection").source,
+  tally: anyOf(...TALLIES.map((of) => en.like(`stage.tally.${of}`, { server: "SERVER" }))).source,
+  count: en.like("stage.tally.count", { have: "HAVE", need: "NEED" }).source,
+  votes: en.like("stage.tally.votes", { candidate: "CANDIDATE" }).source,
+};
+
 /** Runs in the page. Returns how the painted frame differs from the step at the cursor. */
-function disagreements(): string[] {
+function disagreements(patterns: typeof PATTERNS): string[] {
   const picture = window.zablab.lab.stepPicture;
   if (!picture) return ["no picture"];
   const found: string[] = [];
@@ -25,7 +36,8 @@ function disagreements(): string[] {
       .join("|");
   const expectIn = (selector: string, wanted: string): void => {
     const text = textOf(selector);
-    if (!text.includes(wanted)) found.push(`${selector} shows ${text} instead of ${wanted}`);
+    if (!new RegExp(wanted, "s").test(text))
+      found.push(`${selector} shows ${text} instead of ${wanted}`);
   };
 
   const at = document.querySelector("p[data-at]")?.getAttribute("data-at");
@@ -40,22 +52,31 @@ function disagreements(): string[] {
     if (last?.counter) expectIn(`[data-row=s${sid}]`, `${last.epoch}:${last.counter}`);
   }
   const committed = picture.ensemble?.last_committed;
-  if (committed) expectIn("[data-item=key]", `last commit ${committed.epoch}:${committed.counter}`);
+  if (committed) {
+    const zxid = `${committed.epoch}:${committed.counter}`;
+    expectIn("[data-item=key]", patterns.committed.replace("ZXID", zxid));
+  }
 
   const tally = textOf("[data-pane=tally]");
   const trays = picture.servers.filter(({ up }) => up?.tray);
   const atStep = (difference: string): string => `step ${picture.cursor.position}: ${difference}`;
-  if (tally.includes("in its last election")) return found.map(atStep);
+  if (new RegExp(patterns.lastElection).test(tally)) return found.map(atStep);
   const cards = document.querySelectorAll("[data-pane]:not([data-pane=logs], [data-pane=rule])");
   if (cards.length > 1) found.push(`the band has ${cards.length} cards`);
   // A line of the transcript keeps the evidence of its deciding step.
   if (picture.line ?? picture.isAtRest) return found.map(atStep);
   const isLeaderWaiting = trays.some(({ up }) => up?.role === "Leading");
   if (isLeaderWaiting && cards.length === 0) found.push("the band has no card");
-  const tray = trays.find(({ sid }) => new RegExp(`(at|by|with) S${sid}`).test(tally))?.up?.tray;
+  const isTallyOf = ({ sid }: { sid: number }): boolean =>
+    new RegExp(patterns.tally.replaceAll("SERVER", `S${sid}`), "s").test(tally);
+  const tray = trays.find(isTallyOf)?.up?.tray;
   if (tally && !tray) found.push(`no server has the tally ${tally}`);
-  if (tray) expectIn("[data-pane=tally]", `has ${tray.have}, needs ${tray.need}`);
-  if (tray?.candidate) expectIn("[data-pane=tally]", `Votes for S${tray.candidate},`);
+  if (tray) {
+    const count = patterns.count.replace("HAVE", `${tray.have}`).replace("NEED", `${tray.need}`);
+    expectIn("[data-pane=tally]", count);
+  }
+  if (tray?.candidate)
+    expectIn("[data-pane=tally]", patterns.votes.replace("CANDIDATE", `S${tray.candidate}`));
   return found.map(atStep);
 }
 
@@ -75,8 +96,10 @@ test("on random runs, the stage, the caption and the band agree in every frame",
 }) => {
   const { page } = await lab.open({ route: "#/lab", size: LAPTOP });
   await page.locator("[data-row]").first().waitFor();
-  await page.getByRole("button", { name: "Show the rule" }).click();
-  await page.evaluate(`window.disagreements = ${String(disagreements)}`);
+  await page.getByRole("button", { name: en("band.rule.show") }).click();
+  await page.evaluate(
+    `window.disagreements = () => (${String(disagreements)})(${JSON.stringify(PATTERNS)})`,
+  );
   const shown = new Set<string>();
   for (const seed of sweepOf({ short: [1, 2], whole: [1, 2, 3] })) {
     const dice = new Dice(seed);
@@ -139,7 +162,7 @@ test("a laptop shows the servers, all logs, the tally and its rule together", as
   const { page } = await lab.open({ calm: true, route: "#/lab", size: LAPTOP });
   await opened(page);
   expect(await page.locator("[data-line]").count()).toBe(0);
-  await page.getByRole("button", { name: "Show the rule" }).click();
+  await page.getByRole("button", { name: en("band.rule.show") }).click();
   for (const servers of [3, 5]) {
     const setup = [`given servers ${servers}`, "given established", "c1: connect 1", "run for 1s"];
     const runs = [
@@ -156,12 +179,17 @@ test("a laptop shows the servers, all logs, the tally and its rule together", as
     }
   }
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(LAPTOP.height);
-  expect(await axeFindings(page, { within: "main" })).toEqual([]);
+  await expectAccessible(page, { within: "main" });
 
   // The election's evidence stays with the caption that announces its winner.
   await reach(page, "role(4) == LEADING");
   await page
-    .locator("[data-pane=tally]", { hasText: "Votes for S4, counted by S4 in its last election" })
+    .locator("[data-pane=tally]", {
+      hasText: inOrder(
+        en("stage.tally.votes", { candidate: "S4", server: "S4" }),
+        en("band.lastElection"),
+      ),
+    })
     .waitFor();
 
   // Once the election is over, its card has gone, and the rule is still open after a reload.
@@ -169,7 +197,7 @@ test("a laptop shows the servers, all logs, the tally and its rule together", as
   await page.locator("[data-host=s4]").click();
   await expectInView(page.locator("[data-pane]:not([data-pane=rule])"));
   await page.reload();
-  await page.getByRole("button", { name: "Hide the rule" }).waitFor();
+  await page.getByRole("button", { name: en("band.rule.hide") }).waitFor();
 });
 
 test("on a laptop, a partition leaves the servers large, and the inspector leaves them in place", async ({
@@ -180,13 +208,15 @@ test("on a laptop, a partition leaves the servers large, and the inspector leave
   const clients = ["c1: connect 1", "c2: connect 2", "advance 1s"];
   await prepare(page, "given established", ...clients, "isolate 3", "advance 1s");
   const server = page.locator("button[data-host=s1]");
-  await page.locator("[data-stage] text", { hasText: /^2 of 3.*: a quorum/ }).waitFor();
+  await page
+    .locator("[data-stage] text", { hasText: en.like("stage.count.enough", { count: /2\D+3.*/ }) })
+    .waitFor();
   // The button is as large as the timer ring around the piece.
   const box = await server.boundingBox();
-  expect(box?.width).toBeGreaterThanOrEqual(METRICS.medium.zone);
+  expect(box?.width).toBeGreaterThanOrEqual(serverWidthMin(LAPTOP));
 
-  await page.getByRole("button", { name: "Inspect" }).click();
-  await page.getByRole("tab", { name: "Events" }).waitFor();
+  await page.getByRole("button", { name: en("header.inspect") }).click();
+  await page.getByRole("tab", { name: en("inspector.tab.events") }).waitFor();
   expect(await page.locator("[data-band]").count()).toBe(0);
   expect(await server.boundingBox()).toEqual(box);
 });
@@ -208,7 +238,7 @@ test.for(["desktop", "phone"] as const)(
       await lab.player.runUntilQuiet();
     });
     await page.locator("[data-ending]").waitFor();
-    await page.getByRole("button", { name: "Why?" }).waitFor();
+    await page.getByRole("button", { name: en("why.title") }).waitFor();
     expect(await places(page)).toEqual(before);
   },
 );

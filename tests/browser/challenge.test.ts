@@ -5,8 +5,9 @@ import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
 import { thinned } from "../../www/tests/support/part";
-import { test } from "./fixtures";
-import { axeFindings, picture, sideways, SIZES } from "./harness";
+import { test, walkthrough } from "./fixtures";
+import { expectAccessible, picture, sideways, SIZES } from "./harness";
+import { en, zh } from "./wording";
 
 const ROOT = new URL("../../lessons/challenges/", import.meta.url);
 /** The moves of each challenge's first successful attempt. */
@@ -73,7 +74,7 @@ test.for(PLAYED)("$id can be solved with the keyboard alone", async ({ id, moves
     if (await page.locator("[data-status]").isVisible()) break;
     await move(page, line, (control) => press(page, control));
   }
-  expect(await page.locator("[data-status]").innerText()).toContain("Solved");
+  expect(await page.locator("[data-status]").innerText()).toContain(en("challenge.verdict.solved"));
   expect(await page.locator("p[data-harm]").isVisible()).toBe(true);
   if (id === "half-quorum") {
     const lines = page.locator('[data-wrong-rule=M30] [data-line="commit.quorum"]');
@@ -84,47 +85,54 @@ test.for(PLAYED)("$id can be solved with the keyboard alone", async ({ id, moves
   await press(page, page.locator("[data-continue]"));
   await settle(page);
   await picture(page, `challenge-${id}-3-safety`);
-  await press(page, page.getByRole("link", { name: "Course", exact: true }));
-  await press(page, page.getByRole("button", { name: "Drills and challenges" }));
-  await expect.poll(() => page.locator(`[data-course-item=${id}]`).innerText()).toContain("Done");
+  await press(page, page.getByRole("link", { name: en("header.course"), exact: true }));
+  await press(page, page.getByRole("button", { name: en("path.challenges") }));
+  await expect
+    .poll(() => page.locator(`[data-course-item=${id}]`).innerText())
+    .toContain(en("lesson.finished"));
 });
 
-test("on a phone, a failed attempt is explained and refunded, and a wrong rule is refuted", async ({
-  lab,
-}) => {
-  const route = "#/challenge/ack-before-fsync";
-  const { page } = await lab.open({
-    route,
-    size: SIZES.phone,
-    language: "zh-CN",
-  });
-  const tap = async (selector: string): Promise<void> => {
-    await page.locator(selector).click();
+walkthrough(
+  "on a phone, a failed attempt is explained and refunded, and a wrong rule is refuted",
+  async ({ lab }) => {
+    const route = "#/challenge/ack-before-fsync";
+    const { page } = await lab.open({
+      route,
+      size: SIZES.phone,
+      language: "zh-CN",
+    });
+    const tap = async (selector: string): Promise<void> => {
+      await page.locator(selector).click();
+      await settle(page);
+    };
+    const crashesLeft = (): Promise<string | null> =>
+      page.locator("[data-budget=crash]").getAttribute("data-left");
     await settle(page);
-  };
-  const crashesLeft = (): Promise<string | null> =>
-    page.locator("[data-budget=crash]").getAttribute("data-left");
-  await settle(page);
-  await picture(page, "challenge-phone-1-start");
-  for (const line of ["crash 3", "wait"]) await move(page, line, (control) => control.click());
-  expect(await page.locator("[data-outcome=flushed]").innerText()).toContain("落盘已经完成");
-  expect(await crashesLeft()).toBe("2");
-  await picture(page, "challenge-phone-2-failed");
-  expect(await axeFindings(page)).toEqual([]);
-  await tap("[data-go-back]");
-  expect(await crashesLeft()).toBe("3");
+    await picture(page, "challenge-phone-1-start");
+    for (const line of ["crash 3", "wait"]) await move(page, line, (control) => control.click());
+    expect(await page.locator("[data-outcome=flushed]").innerText()).toContain("落盘已经完成");
+    expect(await crashesLeft()).toBe("2");
+    await picture(page, "challenge-phone-2-failed");
+    await expectAccessible(page);
+    await tap("[data-go-back]");
+    expect(await crashesLeft()).toBe("3");
 
-  await page.evaluate(() => (window.location.hash = "#/challenge/commit-rule"));
-  await page.locator("[data-answer=half]").waitFor();
-  await settle(page);
-  await picture(page, "challenge-phone-3-question");
-  await tap("[data-answer=half]");
-  expect(await page.locator("[data-status]").innerText()).toContain("不成立");
-  await picture(page, "challenge-phone-4-refuted");
-  expect(await axeFindings(page)).toEqual([]);
-  await tap("[data-continue]");
-  await tap("[data-answer=correct]");
-  expect(await page.locator("[data-evidence]").innerText()).toContain("3个反例");
-  await picture(page, "challenge-phone-5-right");
-  expect(await sideways(page, "nothing")).toEqual([]);
-});
+    await page.evaluate(() => (window.location.hash = "#/challenge/commit-rule"));
+    await page.locator("[data-answer=half]").waitFor();
+    await settle(page);
+    await picture(page, "challenge-phone-3-question");
+    await tap("[data-answer=half]");
+    expect(await page.locator("[data-status]").innerText()).toContain(
+      zh("challenge.status.refuted"),
+    );
+    await picture(page, "challenge-phone-4-refuted");
+    await expectAccessible(page);
+    await tap("[data-continue]");
+    await tap("[data-answer=correct]");
+    expect(await page.locator("[data-evidence]").innerText()).toMatch(
+      zh.like("challenge.evidence", { count: 3 }),
+    );
+    await picture(page, "challenge-phone-5-right");
+    expect(await sideways(page, "nothing")).toEqual([]);
+  },
+);

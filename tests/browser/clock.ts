@@ -3,10 +3,12 @@
 import type { Page } from "playwright-core";
 
 /** The longest step that the player accepts in one frame. */
-const STEP_MS = 100;
+export const STEP_MS = 100;
 
 declare global {
   interface Window {
+    /** While true, each frame takes the longest step, however soon it comes. */
+    isClockHurried?: boolean;
     clock: {
       /** While true, the timestamps of animation frames advance only by `tick`. */
       isManual: boolean;
@@ -17,7 +19,7 @@ declare global {
 }
 
 /** Runs in the page before its own scripts. */
-export function installClock(): void {
+export function installClock(stepMs: number): void {
   const requestFrame = window.requestAnimationFrame.bind(window);
   const setTimer = window.setTimeout.bind(window);
   const clearTimer = window.clearTimeout.bind(window);
@@ -27,7 +29,8 @@ export function installClock(): void {
   window.requestAnimationFrame = (callback) =>
     requestFrame((realTime) => {
       if (realTime !== lastRealTime) {
-        frameTime += window.clock.isManual ? pending : realTime - lastRealTime;
+        const elapsed = window.isClockHurried ? stepMs : realTime - lastRealTime;
+        frameTime += window.clock.isManual ? pending : elapsed;
         [lastRealTime, pending] = [realTime, 0];
       }
       callback(frameTime);

@@ -4,12 +4,13 @@ import { expect } from "vitest";
 import type { LabApi } from "../../www/src/engine/model/api";
 import { test } from "./fixtures";
 import { waitFor } from "./harness";
+import { en } from "./wording";
 
 test("the lab of a page that was left can be read, and does not play again", async ({ lab }) => {
   const { page } = await lab.open({ route: "#/start" });
   await waitFor(page, () => Reflect.get(window, "zablabDoor")?.lab.picture);
   await page.evaluate(() => (window.location.hash = "#/pieces"));
-  await page.getByRole("heading", { name: "Legend" }).waitFor();
+  await page.getByRole("heading", { name: en("pieces.title") }).waitFor();
 
   const after = await page.evaluate(() => {
     const { lab } = Reflect.get(window, "zablabDoor") as { lab: LabApi };

@@ -3,8 +3,9 @@ import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
 import { test } from "./fixtures";
-import { axeFindings, picture, SIZES } from "./harness";
+import { expectAccessible, picture, SIZES } from "./harness";
 import { opened } from "./reader";
+import { en, zh } from "./wording";
 
 const printed = (page: Page, text: string): Promise<void> =>
   page.getByRole("log").getByText(text).last().waitFor();
@@ -12,7 +13,7 @@ const printed = (page: Page, text: string): Promise<void> =>
 test("a first-time visitor follows a tutorial with two clients", async ({ lab }) => {
   const { page, requests } = await lab.open({ calm: true, greeted: true });
   await opened(page);
-  const button = page.getByRole("button", { name: "Console", exact: true });
+  const button = page.getByRole("button", { name: en("action.request"), exact: true });
   await button.waitFor();
   expect(requests.filter((url) => /console-|Console-/.test(url))).toEqual([]);
   await button.click();
@@ -28,12 +29,12 @@ test("a first-time visitor follows a tutorial with two clients", async ({ lab })
   await prompt.press("Tab");
   await expect.poll(() => prompt.inputValue()).toBe("get -w /config");
   await prompt.press("Enter");
-  await page.getByRole("button", { name: "New client" }).click();
+  await page.getByRole("button", { name: en("console.newClient") }).click();
   await enter("set /config v2");
   await page.getByRole("tab", { name: "C1" }).click();
   await printed(page, "type:NodeDataChanged path:/config");
   await picture(page, "console");
-  expect(await axeFindings(page)).toEqual([]);
+  await expectAccessible(page);
 
   await page.getByRole("log").click();
   await prompt.press("ArrowUp");
@@ -41,7 +42,7 @@ test("a first-time visitor follows a tutorial with two clients", async ({ lab })
   await prompt.press("Escape");
   await page.keyboard.press("Control+z");
   await page.getByRole("log").getByText("NodeDataChanged").waitFor({ state: "detached" });
-  await page.getByRole("button", { name: "Collapse the console" }).click();
+  await page.getByRole("button", { name: en("console.fold") }).click();
   await button.and(page.locator(":focus")).waitFor();
 });
 
@@ -49,12 +50,12 @@ test("a phone completes and sends a command in Chinese", async ({ lab }) => {
   const reader = { calm: true, greeted: true, size: SIZES.phone, language: "zh-CN" } as const;
   const { page } = await lab.open(reader);
   await opened(page);
-  await page.getByRole("button", { name: "控制台", exact: true }).tap();
-  await page.getByRole("textbox", { name: "C1的zkCli命令" }).fill("getA");
-  await page.getByRole("button", { name: "补全" }).tap();
+  await page.getByRole("button", { name: zh("action.request"), exact: true }).tap();
+  await page.getByRole("textbox", { name: zh("console.command", { name: "C1" }) }).fill("getA");
+  await page.getByRole("button", { name: zh("console.complete") }).tap();
   await page.getByRole("button", { name: "getAcl" }).tap();
   await page.keyboard.type("/missing");
-  await page.getByRole("button", { name: "发送" }).tap();
+  await page.getByRole("button", { name: zh("actions.form.send") }).tap();
   await printed(page, "Node does not exist: /missing");
   await picture(page, "console-phone");
 });

@@ -6,8 +6,9 @@ import { expect } from "vitest";
 
 import { thinned } from "../../www/tests/support/part";
 import { test } from "./fixtures";
-import { axeFindings, picture, type Reader, sideways, SIZES } from "./harness";
+import { expectAccessible, picture, type Reader, sideways, SIZES } from "./harness";
 import "./reader";
+import { en, inAnyLanguage, zh } from "./wording";
 import { visibleWords } from "./words";
 
 const FILES = readdirSync(new URL("../../lessons/course/", import.meta.url), {
@@ -101,7 +102,7 @@ async function showSolution(page: Page, task: Card, onscreen: OnScreen): Promise
   }
   const { part, verdict } = await press(page, "[data-solution]");
   expect(part).toBe(task.part);
-  expect(verdict).toMatch(/solution|解法/);
+  expect(verdict).toMatch(inAnyLanguage("lesson.taskShown"));
   await onscreen(`${part}-why`);
 }
 
@@ -191,7 +192,7 @@ test("on a phone, a step's caption, tally, highlighted line and buttons are in v
     // The rule then stays open in the next lesson.
     if (step === "write-path/slow-follower") {
       expect(await page.locator("[data-listing]").count()).toBe(0);
-      await page.getByRole("button", { name: "查看规则" }).click();
+      await page.getByRole("button", { name: zh("lesson.showRule") }).click();
     }
     for (const selector of selectors)
       await expect.poll(() => isInView(selector), { message: `${step} ${selector}` }).toBe(true);
@@ -217,30 +218,30 @@ test("a student resumes a lesson, reviews a wrong prediction, and clears the pro
     calm: true,
     route: "#/lesson/leader-election/q2",
   });
-  const expectAccessible = async (name: string, within: string): Promise<void> => {
+  const expectUsable = async (name: string, within: string): Promise<void> => {
     await picture(page, `course/${name}`);
-    expect(
-      [...(await axeFindings(page, { within })), ...(await sideways(page, "[role=tablist]"))],
-      name,
-    ).toEqual([]);
+    await expectAccessible(page, { within });
+    expect(await sideways(page, "[role=tablist]"), name).toEqual([]);
   };
   await page.locator("[data-answer]").first().waitFor();
   await page.locator("[data-part]:not([data-seeking]) [data-answer=takes-over]").click();
   // The student leaves before the run has shown the result.
   await page.locator("[data-pause]").click();
   await page.evaluate(() => window.zablab.lab.queries.exportAs("zlab"));
-  await page.getByRole("link", { name: "Course", exact: true }).click();
+  await page.getByRole("link", { name: en("header.course"), exact: true }).click();
   // The lesson continues before the first question that is still open.
   expect(await page.locator("a[data-continue]").getAttribute("href")).toBe(
     "#/lesson/leader-election/second",
   );
-  await expectAccessible("home", ".course");
+  await expectUsable("home", ".course");
 
-  await page.getByRole("link", { name: "1 topic to review" }).click();
-  await page.getByText("You predicted: Yes, it has the highest id").waitFor();
-  await expectAccessible("review", ".course");
+  await page.getByRole("link", { name: en("course.weak", { count: 1 }) }).click();
+  await page
+    .getByText(en.like("lesson.choice", { choice: "Yes, it has the highest id" }))
+    .waitFor();
+  await expectUsable("review", ".course");
   page.once("dialog", (dialog) => void dialog.accept());
-  await page.getByRole("button", { name: "Clear my progress" }).click();
-  await page.locator("[data-continue]").getByText("Start").waitFor();
+  await page.getByRole("button", { name: en("practice.clear") }).click();
+  await page.locator("[data-continue]").getByText(en("course.start")).waitFor();
   await close();
 });

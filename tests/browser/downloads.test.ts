@@ -8,6 +8,7 @@ import { allowError } from "./page-errors";
 import { allTours, picturesOf } from "./picture-tours";
 
 const STORY = "#/scenario/leader-crashes";
+const TOURS = allTours();
 const REQUESTS_MAX = 40;
 /** The service worker would start to download well within this time. */
 const WAIT_MS = 10_000;
@@ -24,7 +25,8 @@ test("with Save-Data, a story downloads only what it uses", async ({ lab }) => {
     prepare: async (page) => void (await page.addInitScript(saveData)),
   });
   await waitFor(page, () => window.zablab?.lab.status === "ready");
-  await page.waitForTimeout(WAIT_MS);
+  await page.evaluate((ms) => window.clock.tick(ms), WAIT_MS);
+  await page.waitForLoadState("networkidle");
 
   const hasWorker = async (): Promise<boolean> =>
     (await navigator.serviceWorker.getRegistration()) !== undefined;
@@ -45,7 +47,7 @@ test(
     // The service worker tries the network first for the page itself.
     allowError(/^GET \S+\/zab\/: net::ERR_CONNECTION_REFUSED$/);
     await page.reload();
-    for (const tour of thinned(allTours(), 25)) {
+    for (const tour of thinned(TOURS, TOURS.length)) {
       const shown: string[] = [];
       for await (const stop of picturesOf(page, tour)) shown.push(stop);
       expect(shown, tour.name).not.toEqual([]);

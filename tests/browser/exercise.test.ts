@@ -1,11 +1,17 @@
 // A lecturer shares an exercise, and a student answers it in the lab and in an embed.
 import { expect } from "vitest";
 
-import { test } from "./fixtures";
-import { axeFindings, picture, SIZES, waitFor } from "./harness";
+import { walkthrough } from "./fixtures";
+import { expectAccessible, picture, SIZES, waitFor } from "./harness";
 import { opened } from "./reader";
+import { en, inOrder, zh } from "./wording";
 
-test("an exercise hides its outcome until the student answers", async ({ lab }) => {
+const WRONG_ANSWER = inOrder(
+  en("exercise.wrong", { correct: "S2" }),
+  en("exercise.guess", { guess: "S1" }),
+);
+
+walkthrough("an exercise hides its outcome until the student answers", async ({ lab }) => {
   const author = await lab.open({ calm: true, greeted: true });
   await opened(author.page);
   await author.page.evaluate(async () => {
@@ -14,14 +20,16 @@ test("an exercise hides its outcome until the student answers", async ({ lab }) 
     await lab.edits.act("crash 3");
     await lab.player.runUntilQuiet();
   });
-  await author.page.getByRole("button", { name: "Share" }).click();
-  await author.page.getByRole("button", { name: "As an exercise" }).click();
-  await author.page.getByLabel("Title").fill("<b>Homework</b> 3");
-  await author.page.getByLabel("Question").fill('S3 has crashed.\nWho "wins", and why?');
-  await author.page.getByText("The simulator's answer: S2.").waitFor();
-  expect(await axeFindings(author.page, { within: "dialog" })).toEqual([]);
+  await author.page.getByRole("button", { name: en("header.share") }).click();
+  await author.page.getByRole("button", { name: en("share.asExercise") }).click();
+  await author.page.getByLabel(en("exercise.form.title")).fill("<b>Homework</b> 3");
+  await author.page
+    .getByLabel(en("exercise.form.question"))
+    .fill('S3 has crashed.\nWho "wins", and why?');
+  await author.page.getByText(en("exercise.form.answer", { correct: "S2" })).waitFor();
+  await expectAccessible(author.page, { within: "dialog" });
   await picture(author.page, "exercise-author");
-  const { hash } = new URL(await author.page.getByLabel("Exercise link").inputValue());
+  const { hash } = new URL(await author.page.getByLabel(en("exercise.form.link")).inputValue());
   await author.close();
 
   const { page, close } = await lab.open({ calm: true, route: hash });
@@ -34,17 +42,19 @@ test("an exercise hides its outcome until the student answers", async ({ lab }) 
       return lab.frameAt((lab.exercise?.position ?? 0) + 1) ?? null;
     });
   expect(await future()).toBeNull();
-  expect(await page.getByRole("button", { name: "Edit" }).count()).toBe(0);
+  expect(await page.getByRole("button", { name: en("header.edit") }).count()).toBe(0);
   await page.reload();
   await card.waitFor();
   expect(await future()).toBeNull();
   await picture(page, "exercise-question");
   await card.getByRole("button", { name: "S1" }).click();
-  await card.getByText("The answer is S2. You answered S1.").waitFor();
-  await card.getByRole("button", { name: /S1 switches its vote to S2/ }).waitFor();
+  await card.getByText(WRONG_ANSWER).waitFor();
+  await card
+    .getByRole("button", { name: en.family("step.vote.adopted", { host: "S1", leader: "S2" }) })
+    .waitFor();
   await card.getByRole("listitem").last().getByRole("button").click();
   await waitFor(page, () => window.zablab.lab.picture?.servers[1]?.up?.role === "Leading");
-  expect(await axeFindings(page, { within: "main" })).toEqual([]);
+  await expectAccessible(page, { within: "main" });
   await picture(page, "exercise-answer");
   await close();
 
@@ -52,5 +62,5 @@ test("an exercise hides its outcome until the student answers", async ({ lab }) 
   await embed.page.getByRole("button", { name: "S2", exact: true }).waitFor();
   await picture(embed.page, "exercise-embed");
   await embed.page.getByRole("button", { name: "S2", exact: true }).tap();
-  await embed.page.getByText("答对了：S2。").waitFor();
+  await embed.page.getByText(zh("exercise.right", { correct: "S2" })).waitFor();
 });

@@ -4,8 +4,17 @@ import { fileURLToPath } from "node:url";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
+import { thinned } from "../../www/tests/support/part";
 import { test } from "./fixtures";
-import { axeFindings, picture, sideways, SIZES } from "./harness";
+import { expectAccessible, picture, sideways, SIZES } from "./harness";
+import { anyOf, en, inAnyLanguage, inOrder } from "./wording";
+
+const S2_SILENT = en.like("finding.leader-timed-out.title", { leader: "S2" });
+
+const WIN_REASONS = ["epoch", "zxid", "id", "unopposed"] as const;
+
+const wonBy = (server: string | RegExp): RegExp =>
+  anyOf(...WIN_REASONS.map((why) => inAnyLanguage(`finding.election.${why}.title`, { server })));
 
 const route = "#/real/logs";
 const logsOf = (run: string): string[] =>
@@ -28,40 +37,53 @@ const send = (page: Page, text: string, name = ""): Promise<void> =>
     { text, name },
   );
 
-for (const reader of [
+const READERS = [
   { language: "en", theme: "light", size: SIZES.desktop },
   { language: "zh-CN", theme: "dark", size: SIZES.phone },
-] as const) {
+] as const;
+
+for (const reader of thinned(READERS, 2)) {
   test(`the example is explained and replayed by keyboard (${reader.language})`, async ({
     lab,
   }) => {
     const { page } = await lab.open({ ...reader, route, calm: true });
-    await page.getByRole("button", { name: /example|示例/ }).press("Enter");
-    const headline =
-      /from S3 to S2\. 29 December 2026 · 856 ms|换成了S2。 2026年12月29日 · 856毫秒/;
+    await page.getByRole("button", { name: inAnyLanguage("reader.example") }).press("Enter");
+    const headline = inOrder(
+      inAnyLanguage("finding.incident.takeover", { other: "S3", leader: "S2" }),
+      /29 December 2026|2026年12月29日/,
+      "856",
+    );
     await page.getByRole("heading", { name: headline }).waitFor();
     await page.locator(".reader-ends", { hasText: /08:03:12\.766\s*08:03:13\.622/ }).waitFor();
     await picture(page, `explain-${reader.language}`);
-    expect(await axeFindings(page)).toEqual([]);
+    await expectAccessible(page);
 
     // The lines take the focus, and give it back.
     await page.locator(".reader-quote button").press("Enter");
     await page.locator(".reader-lines [aria-current] :focus").waitFor();
-    await page.getByRole("button", { name: /Close|收起/ }).press("Enter");
+    await page.getByRole("button", { name: inAnyLanguage("reader.lines.close") }).press("Enter");
     await page.locator(".reader-quote :focus").waitFor();
 
     await page.locator(".reader-subject summary").press("Enter");
-    const election = page.locator(".reader-subject li", { hasText: /S2 won|S2因/ });
+    const election = page.locator(".reader-subject li", { hasText: wonBy("S2") });
     await election.getByRole("button").press("Enter");
-    await page.locator(".reader-servers-at-line").getByText("DEBUG").waitFor();
+    await page
+      .locator(".reader-servers-at-line")
+      .getByText(inAnyLanguage("reader.recomputed"))
+      .waitFor();
     await page.locator(".reader-lines [aria-current] :focus").waitFor();
     await page.keyboard.press("End");
     await page.locator(".reader-lines li:last-child[aria-current] :focus").waitFor();
     await picture(page, `explain-lines-${reader.language}`);
-    expect(await axeFindings(page)).toEqual([]);
+    await expectAccessible(page);
     expect(await sideways(page, ".reader-chart, .reader-lines button code")).toEqual([]);
 
-    await page.getByRole("button", { name: /Replay in|重放$/ }).press("Enter");
+    await page
+      .getByRole("button", {
+        name: (reader.language === "en" ? en : zh)("reader.replay.short"),
+        exact: true,
+      })
+      .press("Enter");
     await page.locator('[data-host="s3"]').waitFor();
     await picture(page, `explain-replay-${reader.language}`);
     expect(page.url()).toContain("#/lab/z1.");
@@ -73,35 +95,50 @@ for (const reader of [
 test("the arrow keys select an incident, and a folded finding explains itself", async ({ lab }) => {
   const { page } = await lab.open({ route });
   await page.locator("[type=file]").setInputFiles(logsOf("3.9-pause-leader"));
-  const subject = page.getByRole("region", { name: "Explanation" });
-  await subject.getByText("Probable cause. S2 went silent").waitFor();
+  const subject = page.getByRole("region", { name: en("reader.subject") });
+  await subject.getByText(inOrder(en("reader.cause"), S2_SILENT)).waitFor();
 
   await page.locator(".reader-choices [aria-current] button").press("ArrowDown");
-  await subject.getByText("Probable cause. S3 stopped or crashed").waitFor();
+  await subject
+    .getByText(
+      inOrder(en("reader.cause"), en.like("finding.leader-stopped.title", { server: "S3" })),
+    )
+    .waitFor();
   await page.locator(".reader-choices li:nth-child(2)[aria-current] :focus").waitFor();
-  expect(await page.locator("h1").innerText()).toContain("from S2 to S3");
+  expect(await page.locator("h1").innerText()).toContain(
+    en("finding.incident.takeover", { other: "S2", leader: "S3" }),
+  );
 
-  await page.getByText("routine events").press("Enter");
+  await page.getByText(en.like("reader.fold.routine")).press("Enter");
   // The list is rendered after the `toggle` event, which is asynchronous.
   await page.locator("details[open] .reader-choices").waitFor();
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
-  await subject.getByText(/What happened\. S\d won the election/).waitFor();
+  await subject.getByText(inOrder(en("reader.effect"), wonBy(/S\d/))).waitFor();
   expect(await page.locator(".reader-box").count()).toBe(0);
 });
 
 test("a client's log has a lane for its session", async ({ lab }) => {
   const { page } = await lab.open({ route });
-  await page.getByLabel("Paste log lines").waitFor();
+  await page.getByLabel(en("reader.paste")).waitFor();
   await send(
     page,
     `10:15:00.000 INFO ClientCnxn - Session establishment complete on server zk1/10.0.0.1:2181, session id = 0x1000aa00bb00007, negotiated timeout = 4000
 10:15:09.000 WARN ClientCnxn - Unable to reconnect to ZooKeeper service, session 0x1000aa00bb00007 has expired`,
   );
-  await page.getByRole("heading", { name: "session expired. 10:15" }).waitFor();
-  const lane = page.getByRole("group", { name: "Session 0x1000aa00bb00007" });
-  await lane.getByRole("button", { name: "Expired" }).waitFor();
-  await lane.getByRole("button", { name: "Connected · 10:15:00 to 10:15:09" }).press("Enter");
+  await page
+    .getByRole("heading", { name: inOrder(en("finding.client-expired.title"), "10:15") })
+    .waitFor();
+  const lane = page.getByRole("group", { name: en("reader.session", { id: "0x1000aa00bb00007" }) });
+  await lane.getByRole("button", { name: en("reader.session.Expired") }).waitFor();
+  await lane
+    .getByRole("button", {
+      name: inOrder(
+        en("reader.session.Connected"),
+        en("reader.range", { from: "10:15:00", to: "10:15:09" }),
+      ),
+    })
+    .press("Enter");
   await page.locator(".reader-lines [aria-current]", { hasText: "establishment" }).waitFor();
 });
 
@@ -111,7 +148,10 @@ test("the lab passes logs on, and their text stays text", async ({ lab }) => {
   for (const name of ["", "zookeeper.out", "copy.txt"]) {
     await page.locator('[data-host="s3"]').waitFor();
     await send(page, `WARN Failed to resolve address: <img/src=${name}>`, name);
-    await page.getByText(`The name <img/src=${name}> did not resolve.`).first().waitFor();
+    await page
+      .getByText(en("finding.unresolved-name.host.title", { address: `<img/src=${name}>` }))
+      .first()
+      .waitFor();
     expect(await page.locator(".reader img").count()).toBe(0);
     await page.goBack();
   }
@@ -119,31 +159,33 @@ test("the lab passes logs on, and their text stays text", async ({ lab }) => {
 
 test("other text is refused, and gzip files add up", async ({ lab }) => {
   const { page } = await lab.open({ route });
-  await page.getByLabel("Paste log lines").fill("hello");
-  await page.getByRole("button", { name: "Explain", exact: true }).click();
-  await page.getByText("Found no ZooKeeper line.").waitFor();
+  await page.getByLabel(en("reader.paste")).fill("hello");
+  await page.getByRole("button", { name: en("reader.explain"), exact: true }).click();
+  await page.getByText(en("reader.error.notALog")).waitFor();
   await picture(page, "explain-empty");
   const files = logsOf("3.9-pause-leader");
   await page.locator("[type=file]").setInputFiles(files.slice(0, 1));
-  await page.getByRole("button", { name: "Add logs" }).click();
+  await page.getByRole("button", { name: en("reader.add") }).click();
   await page.locator("[type=file]").setInputFiles(files.slice(1));
-  await page.getByText("3 files").waitFor();
-  await page.getByRole("button", { name: "S2 went silent" }).click();
-  await page.getByRole("button", { name: "more lines" }).click();
-  await page.getByRole("button", { name: "All", exact: true }).click();
+  await page.getByText(en("reader.files", { count: 3 })).waitFor();
+  await page.getByRole("button", { name: S2_SILENT }).click();
+  await page.getByRole("button", { name: en.like("reader.more") }).click();
+  await page.getByRole("button", { name: en("reader.show.all"), exact: true }).click();
   await page.getByText("Follower.followLeader").first().waitFor();
   await picture(page, "explain-all");
 });
 
 test("a replay that ends differently says so", async ({ lab }) => {
   const { page } = await lab.open({ route });
-  await page.getByLabel("Paste log lines").waitFor();
+  await page.getByLabel(en("reader.paste")).waitFor();
   await send(
     page,
     `INFO Notification: 1 (n.leader), 0x0 (n.zxid), 0x1 (n.round), LOOKING (n.state), 1 (n.sid), 0x0 (n.peerEpoch) LOOKING (my state)
      INFO Have smaller server identifier, so dropping the connection: (2, 1)
      INFO LEADING`,
   );
-  await page.getByRole("button", { name: "Replay" }).click();
-  await page.getByText("S1 does not become the leader").waitFor();
+  await page
+    .getByRole("button", { name: anyOf(en("reader.replay.short"), en("reader.replay")) })
+    .click();
+  await page.getByText(en("reader.replay.differs", { server: "S1" })).waitFor();
 });

@@ -3,60 +3,67 @@ import { readFileSync } from "node:fs";
 
 import { expect } from "vitest";
 
-import { test } from "./fixtures";
+import { test, walkthrough } from "./fixtures";
 import { waitFor } from "./harness";
 import { chooseScenario, download, drop, opened, state } from "./reader";
+import { en, inOrder } from "./wording";
 
-test("a known bug is marked on every export, and its run comes back from a link or a file", async ({
-  lab,
-}) => {
-  const { page, close } = await lab.open({ calm: true, greeted: true, theme: "dark" });
-  await chooseScenario(page, "Known bugs");
-  await page.locator("[type=search]:not(header *)").fill("3911");
-  await page.getByRole("link", { name: "Watch demo" }).click();
-  const warning = page.getByRole("note", { name: "Broken protocol" });
-  await warning.getByText("acknowledges NEWLEADER before").waitFor();
-  await opened(page);
-  await page.evaluate(async () => {
-    const { lab } = window.zablab;
-    while (lab.picture?.broken.length === 0) await lab.player.stepForward();
-  });
-  const { position } = await state(page);
+const WARNING = en.like("bugs.warning", { bugs: "M02" });
 
-  await page.getByRole("button", { name: "Share" }).click();
-  const run = await download(page, "Run (.zlab)");
-  expect(run.toString("latin1", 0, 4)).toBe("ZLAB");
-  const svg = (await download(page, "SVG image")).toString();
-  expect(svg).toContain("BROKEN PROTOCOL (M02)");
-  expect(svg).not.toMatch(/var\(|color-mix|class=|data-|<foreignObject/);
-  expect((await download(page, "Transcript")).toString()).toContain("BROKEN PROTOCOL (M02)");
-  expect((await download(page, "Script")).toString()).toContain("given bug M02");
-  await page.getByRole("dialog").getByRole("button", { name: "Space-time" }).click();
-  expect(await page.getByLabel("Embed code").inputValue()).toContain("view=diagram");
-  expect((await download(page, "PNG image")).toString("latin1", 1, 4)).toBe("PNG");
+walkthrough(
+  "a known bug is marked on every export, and its run comes back from a link or a file",
+  async ({ lab }) => {
+    const { page, close } = await lab.open({ calm: true, greeted: true, theme: "dark" });
+    await chooseScenario(page, en("scenario.bugs"));
+    await page.locator("[type=search]:not(header *)").fill("3911");
+    await page.getByRole("link", { name: en("bugs.watch") }).click();
+    const warning = page.getByRole("note", { name: en("bugs.mode") });
+    await warning.getByText(en("bug.M02")).waitFor();
+    await opened(page);
+    await page.evaluate(async () => {
+      const { lab } = window.zablab;
+      while (lab.picture?.broken.length === 0) await lab.player.stepForward();
+    });
+    const { position } = await state(page);
 
-  // A link to a violation opens the diagram. Mail programs may append punctuation.
-  await page.goto(`${await page.getByLabel("Link to this step").inputValue()}).`);
-  await page.getByRole("tabpanel", { name: "Space-time" }).waitFor();
-  await warning.getByRole("button").click();
-  await page.getByRole("group", { name: "Without the bug" }).waitFor();
+    await page.getByRole("button", { name: en("header.share") }).click();
+    const run = await download(page, en("share.run"));
+    expect(run.toString("latin1", 0, 4)).toBe("ZLAB");
+    const svg = (await download(page, en("share.svg"))).toString();
+    expect(svg).toMatch(WARNING);
+    expect(svg).not.toMatch(/var\(|color-mix|class=|data-|<foreignObject/);
+    expect((await download(page, en("share.transcript"))).toString()).toMatch(WARNING);
+    expect((await download(page, en("share.script"))).toString()).toContain("given bug M02");
+    await page
+      .getByRole("dialog")
+      .getByRole("button", { name: en("view.diagram") })
+      .click();
+    expect(await page.getByLabel(en("share.embed")).inputValue()).toContain("view=diagram");
+    expect((await download(page, en("share.png"))).toString("latin1", 1, 4)).toBe("PNG");
 
-  await drop(page, "notes.txt", "Buy milk.");
-  await page.getByRole("alert").getByText("notes.txt").waitFor();
-  expect((await state(page)).position).toBe(position);
-  await drop(page, "five.txt", "zablab script 2\ngiven servers 5\nstart 1..4\n");
-  await waitFor(page, () => window.zablab.lab.picture?.servers.length === 5);
-  await warning.waitFor({ state: "detached" });
+    // A link to a violation opens the diagram. Mail programs may append punctuation.
+    await page.goto(`${await page.getByLabel(en("share.link")).inputValue()}).`);
+    await page.getByRole("tabpanel", { name: en("view.diagram") }).waitFor();
+    await warning.getByRole("button").click();
+    await page.getByRole("group", { name: en("diagram.twin.correct") }).waitFor();
 
-  await chooseScenario(page, "Open");
-  const input = page.locator("input[type=file]");
-  await input.setInputFiles({ name: "half.zlab", mimeType: "", buffer: run.subarray(0, 40) });
-  await page.getByRole("dialog").getByText("half.zlab").waitFor();
-  await input.setInputFiles({ name: "run.zlab", mimeType: "", buffer: run });
-  await page.getByRole("dialog").waitFor({ state: "detached" });
-  expect((await state(page)).position).toBe(position);
-  await close();
-});
+    await drop(page, "notes.txt", "Buy milk.");
+    await page.getByRole("alert").getByText("notes.txt").waitFor();
+    expect((await state(page)).position).toBe(position);
+    await drop(page, "five.txt", "zablab script 2\ngiven servers 5\nstart 1..4\n");
+    await waitFor(page, () => window.zablab.lab.picture?.servers.length === 5);
+    await warning.waitFor({ state: "detached" });
+
+    await chooseScenario(page, en("scenario.open"));
+    const input = page.locator("input[type=file]");
+    await input.setInputFiles({ name: "half.zlab", mimeType: "", buffer: run.subarray(0, 40) });
+    await page.getByRole("dialog").getByText("half.zlab").waitFor();
+    await input.setInputFiles({ name: "run.zlab", mimeType: "", buffer: run });
+    await page.getByRole("dialog").waitFor({ state: "detached" });
+    expect((await state(page)).position).toBe(position);
+    await close();
+  },
+);
 
 test("a script that is not Unicode opens in the encoding that the user chooses", async ({
   lab,
@@ -64,11 +71,11 @@ test("a script that is not Unicode opens in the encoding that the user chooses",
   const { page, close } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   const big5 = Buffer.from("zablab script 2\nstart all # \xa7\x41\xa6\x6e\n", "latin1");
-  const dialog = page.getByRole("dialog", { name: "Choose the encoding" });
+  const dialog = page.getByRole("dialog", { name: en("encoding.title") });
 
   await drop(page, "old.txt", big5);
-  await dialog.getByRole("button", { name: "Close" }).click();
-  await page.getByRole("alert").getByText("no encoding was chosen").waitFor();
+  await dialog.getByRole("button", { name: en("dialog.close") }).click();
+  await page.getByRole("alert").getByText(en("input.no-encoding")).waitFor();
 
   await drop(page, "old.txt", big5);
   await dialog.getByRole("button", { name: /你好.*Big5/ }).click();
@@ -88,10 +95,12 @@ test("an image shows a truncated entry, as the stage does", async ({ lab }) => {
   });
   await page
     .locator("[data-stage]")
-    .getByText(/1:2.* truncated/)
+    .getByText(inOrder("1:2", en("stage.key.truncated")))
     .waitFor();
-  await page.getByRole("button", { name: "Share" }).click();
-  expect((await download(page, "SVG image")).toString()).toMatch(/1:2\W* truncated/);
+  await page.getByRole("button", { name: en("header.share") }).click();
+  expect((await download(page, en("share.svg"))).toString()).toMatch(
+    new RegExp(`1:2\\W* ${en.like("stage.key.truncated").source}`),
+  );
   await close();
 });
 
@@ -110,10 +119,10 @@ test("after the simulator crashes, the run can be saved and continued", async ({
     .workers()[0]
     ?.evaluate(() => self.postMessage({ is: "failed", message: "index out of bounds" }));
   await page.getByRole("alert").getByText("index out of bounds").waitFor();
-  expect((await download(page, "Save the run (.zlab)")).toString("latin1", 0, 4)).toBe("ZLAB");
+  expect((await download(page, en("stopped.save"))).toString("latin1", 0, 4)).toBe("ZLAB");
   await Promise.all([
     page.waitForEvent("load"),
-    page.getByRole("button", { name: "Restart from here" }).click(),
+    page.getByRole("button", { name: en("stopped.again") }).click(),
   ]);
   await opened(page);
   expect(await state(page)).toEqual(before);
@@ -143,9 +152,9 @@ test("an image has a timer's seconds in front of its label", async ({ lab }) => 
     const script = "zablab script 2\ngiven established\nisolate 3\nadvance 9s\n";
     await window.zablab.lab.opener.openPlayed(script, Infinity);
   });
-  await page.locator("[data-stage]").getByText("drops leader").first().waitFor();
-  await page.getByRole("button", { name: "Share" }).click();
-  const svg = (await download(page, "SVG image")).toString();
-  expect(svg).toMatch(/>drops leader<.*>1\.0 s</s);
+  await page.locator("[data-stage]").getByText(en("stage.deadline.leader")).first().waitFor();
+  await page.getByRole("button", { name: en("header.share") }).click();
+  const svg = (await download(page, en("share.svg"))).toString();
+  expect(svg).toMatch(inOrder(`>${en("stage.deadline.leader")}<`, ">1.0 s<"));
   await close();
 });

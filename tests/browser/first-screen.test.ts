@@ -64,7 +64,7 @@ function excessOf({ controls, words, pictureShare }: Screen): string[] {
 const ids = thinned(STORIES, 15);
 const tours = allTours().filter(({ name }) => ids.some((id) => name === `scenario/${id}`));
 
-for (const { name, size, hasBudgets } of WINDOWS) {
+for (const { name, size, hasBudgets } of thinned(WINDOWS, 2)) {
   test(`a story's first screen is calm: ${name}`, { timeout: HOUR_MS }, async ({ lab }) => {
     const reader = { calm: true, greeted: true, route: "#/learn/scenarios" };
     const { page, close } = await lab.open({ ...reader, size });

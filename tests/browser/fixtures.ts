@@ -2,21 +2,14 @@
 import type { Browser } from "playwright-core";
 import { test as base } from "vitest";
 
+import { inTurn } from "../../www/tests/support/part";
 import { type Lab, serveLab, startBrowser } from "./harness";
-
-const FLAGS = [
-  // Optimizing compilers and parallel garbage collection do not pay off in short-lived pages.
-  "--js-flags=--no-wasm-tier-up --no-wasm-dynamic-tiering --no-opt --no-maglev " +
-    "--single-threaded-gc --min-semi-space-size=16",
-  // Without memory for tiles, Chromium lays out the page but does not rasterize it.
-  ...(process.env["PICTURES"] ? [] : ["--force-gpu-mem-available-mb=1"]),
-];
 
 export const test = base
   // Vitest reads a fixture's dependencies from its first parameter.
   // eslint-disable-next-line no-empty-pattern
   .extend("browser", { scope: "worker" }, async ({}, { onCleanup }): Promise<Browser> => {
-    const browser = await startBrowser(FLAGS);
+    const browser = await startBrowser();
     onCleanup(() => browser.close());
     return browser;
   })
@@ -25,3 +18,16 @@ export const test = base
     onCleanup(lab.close);
     return lab;
   });
+
+type Fixtures = { browser: Browser; lab: Lab };
+
+/** CI runs one of this many walkthroughs. */
+export const WALKTHROUGH_STRIDE = 4;
+
+/**
+ * Defines a test that follows the main path of one feature. The walkthroughs are one sweep over the
+ * features. A check for a specific fault belongs in a `test`, which always runs.
+ */
+export function walkthrough(name: string, run: (fixtures: Fixtures) => Promise<void>): void {
+  test(name, inTurn(name, WALKTHROUGH_STRIDE), run);
+}

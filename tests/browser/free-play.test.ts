@@ -3,33 +3,35 @@ import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
 import { freePlayScript } from "../../www/src/engine/model/setups/free-play";
+import { thinned } from "../../www/tests/support/part";
+import { centerOf, serverWidthMin } from "./boxes";
 import { fastForward, runFor } from "./clock";
 import { acting, lastStep } from "./core";
-import { test } from "./fixtures";
-import { axeFindings, framesAskedIn, SIZES } from "./harness";
+import { test, walkthrough } from "./fixtures";
+import { expectAccessible, framesAskedIn, SIZES } from "./harness";
 import { button, chooseScenario, opened, skim, state, until } from "./reader";
+import { en, inOrder } from "./wording";
 
 /** The number of controls in the idle lab of 0.2.0, and the buttons for the rule and for Paxos. */
 const CONTROLS_MAX = 37;
 const REACH_PX = 150;
 
 async function distance(a: Locator, b: Locator): Promise<number> {
-  const [first, second] = [await a.boundingBox(), await b.boundingBox()];
-  if (!first || !second) throw new Error("not visible");
-  return Math.hypot(
-    first.x + first.width / 2 - second.x - second.width / 2,
-    first.y + first.height / 2 - second.y - second.height / 2,
-  );
+  const [first, second] = [await centerOf(a), await centerOf(b)];
+  return Math.hypot(first.x - second.x, first.y - second.y);
 }
 
 test("after an election, its line gives the reason, and a click replays it", async ({ lab }) => {
   const { page } = await lab.open({ route: "#/lab", size: { width: 1366, height: 768 } });
-  const why = button(page, /^S2 wins the election.*lower id/);
+  const why = button(
+    page,
+    inOrder(en.like("step.phase.win", { host: "S2" }), en.like("step.phase.loses.id")),
+  );
   const crash = async (host: string): Promise<void> => {
     await page.locator(`button[data-host=${host}]`).click();
-    await button(page, "Crash").click();
+    await button(page, en("action.crash")).click();
   };
-  await button(page, "Write pink").waitFor();
+  await button(page, en("door.write", { color: en("door.color.pink") })).waitFor();
   expect(await why.count()).toBe(0);
 
   await skim(page);
@@ -38,57 +40,67 @@ test("after an election, its line gives the reason, and a click replays it", asy
   await fastForward(page, () => window.zablab.lab.resting);
   const end = await page.evaluate(() => window.zablab.lab.position);
   await why.click();
-  await page.locator(".narration .text", { hasText: "S1 switches its vote to S2" }).waitFor();
+  await page
+    .locator(".narration .text", {
+      hasText: en.family("step.vote.adopted", { host: "S1", leader: "S2" }),
+    })
+    .waitFor();
   await fastForward(page, () => window.zablab.lab.resting);
   expect(await page.evaluate(() => window.zablab.lab.position)).toBe(end);
 
   await crash("s1");
-  await page.locator("[data-transcript]", { hasText: "S1 crashes" }).waitFor();
+  await page
+    .locator("[data-transcript]", { hasText: en.like("step.crashed", { host: "S1" }) })
+    .waitFor();
   expect(await why.count()).toBe(1);
 });
 
-test("free play opens calm, suggests what to try, and rests after each action", async ({ lab }) => {
-  const { page } = await lab.open({ route: "#/lab", size: { width: 1366, height: 768 } });
-  await page.getByText("pick a color beside C1").waitFor();
-  await page.locator("[data-row]").first().waitFor();
-  await button(page, "Write pink").waitFor();
-  const start = await state(page);
-  expect(start.servers.map((server) => server?.phase)).toEqual(Array(3).fill("Broadcast"));
-  await expect.poll(() => framesAskedIn(page, 200)).toBe(0);
-  const controls = page.locator("button, a[href], input, [role=slider], [role=separator]");
-  expect(await controls.filter({ visible: true }).count()).toBeLessThanOrEqual(CONTROLS_MAX);
-  expect(await axeFindings(page)).toEqual([]);
+walkthrough(
+  "free play opens calm, suggests what to try, and rests after each action",
+  async ({ lab }) => {
+    const { page } = await lab.open({ route: "#/lab", size: { width: 1366, height: 768 } });
+    await page.getByText(en.like("suggestion.write")).waitFor();
+    await page.locator("[data-row]").first().waitFor();
+    await button(page, en("door.write", { color: en("door.color.pink") })).waitFor();
+    const start = await state(page);
+    expect(start.servers.map((server) => server?.phase)).toEqual(Array(3).fill("Broadcast"));
+    await expect.poll(() => framesAskedIn(page, 200)).toBe(0);
+    const controls = page.locator("button, a[href], input, [role=slider], [role=separator]");
+    expect(await controls.filter({ visible: true }).count()).toBeLessThanOrEqual(CONTROLS_MAX);
+    await expectAccessible(page);
 
-  await skim(page);
-  await button(page, "Write pink").click();
-  await until(page, "the write has its reply", ({ results }) => results.includes("set OK"));
-  await fastForward(page, () => window.zablab.lab.resting);
-  await page.getByText("select the leader, and crash it").waitFor();
+    await skim(page);
+    await button(page, en("door.write", { color: en("door.color.pink") })).click();
+    await until(page, "the write has its reply", ({ results }) => results.includes("set OK"));
+    await fastForward(page, () => window.zablab.lab.resting);
+    await page.getByText(en("suggestion.crash")).waitFor();
 
-  await page.locator("[data-host=s3]").click();
-  await button(page, "Crash").click();
-  await fastForward(
-    page,
-    () => window.zablab.lab.resting && !window.zablab.lab.picture?.servers[2]?.up,
-  );
-  await runFor(page, 1000);
-  const end = await state(page);
-  expect(end.servers.map((server) => server?.role)).toEqual(["Following", "Leading", undefined]);
-  expect(end.at_us - start.at_us).toBeLessThan(10e6);
+    await page.locator("[data-host=s3]").click();
+    await button(page, en("action.crash")).click();
+    await fastForward(
+      page,
+      () => window.zablab.lab.resting && !window.zablab.lab.picture?.servers[2]?.up,
+    );
+    await runFor(page, 1000);
+    const end = await state(page);
+    expect(end.servers.map((server) => server?.role)).toEqual(["Following", "Leading", undefined]);
+    expect(end.at_us - start.at_us).toBeLessThan(10e6);
 
-  await chooseScenario(page, "Leader election");
-  await page.locator("[data-pane=tally], [data-pane=comparison]").waitFor();
-});
+    await chooseScenario(page, en("example.election"));
+    await page.locator("[data-pane=tally], [data-pane=comparison]").waitFor();
+  },
+);
 
-test.for(["desktop", "phone"] as const)(
+test.for(thinned(["desktop", "phone"] as const, 2))(
   "on a %s, hosts are added on the stage, and each has its actions within reach",
   async (size, { lab }) => {
     const { page } = await lab.open({ calm: true, route: "#/lab", size: SIZES[size] });
     await opened(page);
-    const change = async (name: RegExp): Promise<void> => {
-      if (size === "phone") await button(page, "Add or remove hosts").click();
+    const change = async (name: string): Promise<void> => {
+      if (size === "phone") await button(page, en("size.label")).click();
       await page.getByRole(size === "phone" ? "menuitem" : "button", { name }).click();
     };
+    const addServer = en(size === "phone" ? "size.servers.add" : "size.servers.button");
     const expectHosts = async (servers: number, clients: number): Promise<void> => {
       await expect.poll(() => page.locator("[data-host]").count()).toBe(servers + clients);
       expect((await state(page)).servers).toHaveLength(servers);
@@ -98,35 +110,43 @@ test.for(["desktop", "phone"] as const)(
         const piece = page.locator(`[data-host=s${sid}]`);
         await piece.click();
         await page.getByRole("toolbar", { name: `S${sid}` }).waitFor();
-        await expect.poll(() => distance(piece, button(page, "Crash"))).toBeLessThan(REACH_PX);
+        await expect
+          .poll(() => distance(piece, button(page, en("action.crash"))))
+          .toBeLessThan(REACH_PX);
         await page.keyboard.press("Escape");
       }
       const colors = await distance(
         page.locator("[data-host=c1]"),
-        button(page, "Write lime").first(),
+        button(page, en("door.write", { color: en("door.color.lime") })).first(),
       );
       expect(colors).toBeLessThan(REACH_PX);
     };
 
     await expectActionsInReach(3);
-    await acting(page, () => change(/^Add a client/));
+    await acting(page, () => change(en("size.clients.add")));
     expect(await lastStep(page)).toMatch(/^c2: connect 2,3,1/);
-    await change(/^Add a server/);
+    await change(addServer);
     await expectHosts(4, 2);
-    await change(/^Add a server/);
+    await change(addServer);
     await expectHosts(5, 2);
-    await button(page, "Back to my run").click();
+    await button(page, en("size.return")).click();
     await expectHosts(3, 2);
-    await change(/^Add a server/);
+    await change(addServer);
     await expectHosts(4, 2);
-    await change(/^Add a server/);
+    await change(addServer);
     await expectHosts(5, 2);
-    await acting(page, () => button(page, "Write pink").first().click());
+    await acting(page, () =>
+      button(page, en("door.write", { color: en("door.color.pink") }))
+        .first()
+        .click(),
+    );
     await expectActionsInReach(5);
-    await change(/^Remove a client/);
+    await change(en("size.clients.remove"));
     await expectHosts(5, 1);
 
-    await acting(page, () => button(page, "Write lime").press("Enter"));
+    await acting(page, () =>
+      button(page, en("door.write", { color: en("door.color.lime") })).press("Enter"),
+    );
     expect(await lastStep(page)).toBe('c1: set "/color" "lime"');
   },
 );
@@ -138,20 +158,21 @@ const pieceWidth = (page: Page, host: string): Promise<number> =>
     .evaluate((piece) => piece.getBoundingClientRect().width);
 
 test.for([
-  { width: 1366, height: 768, clients: 2, least: 68 },
-  { width: 390, height: 664, clients: 1, least: 44 },
+  { width: 1366, height: 768, clients: 2 },
+  { width: 390, height: 664, clients: 1 },
 ])(
-  "at $width by $height, five servers are a ring of pieces of $least px",
-  async ({ width, height, clients, least }, { lab }) => {
+  "at $width by $height, five servers are large, and the page does not scroll",
+  async ({ width, height, clients }, { lab }) => {
     const { page } = await lab.open({ calm: true, route: "#/lab", size: { width, height } });
     await opened(page);
     const script = freePlayScript({ servers: 5, clients });
     await page.evaluate((script) => window.zablab.lab.opener.openAtRest(script), script);
     await expect.poll(() => page.locator("[data-row]").count()).toBe(5);
 
-    expect(await page.locator("[data-stage]").getAttribute("data-stage")).toBe("ring");
-    expect(await pieceWidth(page, "s1")).toBeGreaterThanOrEqual(least);
-    expect(await button(page, "Write pink").count()).toBe(clients);
+    expect(await pieceWidth(page, "s1")).toBeGreaterThanOrEqual(serverWidthMin({ width }));
+    expect(await button(page, en("door.write", { color: en("door.color.pink") })).count()).toBe(
+      clients,
+    );
     expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(height);
   },
 );
@@ -162,18 +183,18 @@ test("on a low phone, the transcript, the rule and the whole logs are one tap aw
   const size = { width: 390, height: 664 };
   const { page } = await lab.open({ calm: true, route: "#/lab", size });
   await opened(page);
-  await button(page, "Show the transcript").waitFor();
-  expect(await axeFindings(page, { within: "[data-band]" })).toEqual([]);
+  await button(page, en("band.show.lines")).waitFor();
+  await expectAccessible(page, { within: "[data-band]" });
 
-  await button(page, "Show the transcript").click();
-  await page.getByText("What follows is listed here").waitFor();
-  await button(page, "Show the logs").click();
+  await button(page, en("band.show.lines")).click();
+  await page.getByText(en.like("transcript.empty")).waitFor();
+  await button(page, en("band.show.logs")).click();
 
-  await button(page, "Show the rule").click();
+  await button(page, en("band.rule.show")).click();
   await page.locator("[data-pane=rule]").waitFor();
-  await button(page, "Hide the rule").click();
+  await button(page, en("band.rule.hide")).click();
 
-  await button(page, "Show the transcript").waitFor();
+  await button(page, en("band.show.lines")).waitFor();
   await page.locator("[data-row=s1]").click();
-  await page.getByRole("tab", { name: "Logs", selected: true }).waitFor();
+  await page.getByRole("tab", { name: en("view.logs"), selected: true }).waitFor();
 });

@@ -2,7 +2,7 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
-import { sweepOf } from "../../www/tests/support/part";
+import { sweepOf, thinned } from "../../www/tests/support/part";
 import { test } from "./fixtures";
 import { LANGUAGES, picture, type Size, THEMES } from "./harness";
 import { faultsOf } from "./picture-faults";
@@ -15,7 +15,7 @@ const SIZES = {
   projector: { width: 1920, height: 1080 },
 } satisfies Record<string, Size>;
 
-/** The pictures that CI measures, at each size. */
+/** The pictures of which CI measures a third, at each size. */
 const SAMPLE: Record<string, RegExp | undefined> = {
   phone:
     /^lesson\/(locks\/(herd|queue)|catching-up\/trunc|write-path\/zab|guarantees\/publish)$|discarded\/point$|split-brain\/two-leaders|data-centers\/failover|proposals\/retried/,
@@ -86,9 +86,10 @@ for (const sizeName of sizeNames) {
 
   test(`the pictures have no fault: ${sizeName}`, { timeout: HOUR_MS }, async ({ lab }) => {
     const { page, close } = await lab.open({ ...READER, language, theme, size });
+    const tours = toursMatching(pattern);
     const lines: string[] = [];
     let count = 0;
-    for (const tour of toursMatching(pattern)) {
+    for (const tour of GEOMETRY ? tours : thinned(tours, 3)) {
       for await (const name of picturesOf(page, tour)) {
         const reading = await readAtRest(page);
         if (!reading) continue;

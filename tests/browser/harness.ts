@@ -1,39 +1,23 @@
 // Opens the built page in Chromium. Besides the errors of page-errors.ts, a failed request fails
 // the test.
-import { mkdir, readFile } from "node:fs/promises";
+import { glob, mkdir, readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 
-import { chromium } from "playwright-core";
 import type { Browser, BrowserContext, Frame, Page, Request } from "playwright-core";
-import { onTestFinished } from "vitest";
+import { expect, onTestFinished } from "vitest";
 
-import { installClock } from "./clock";
-import {
-  assertNoPageErrors,
-  reportPageError,
-  unnamedErrors,
-  watchBrowser,
-  whileDiscarding,
-} from "./page-errors";
+import { inTurn } from "../../www/tests/support/part";
+import { installClock, STEP_MS } from "./clock";
+import { assertNoPageErrors, reportPageError, unnamedErrors, whileDiscarding } from "./page-errors";
+import { empty, keepWarm, type Profile } from "./profiles";
 import { BLANK, serve } from "./server";
 import { watchRevisions } from "./watch-revisions";
 
-/** The headless shell uses about a fifth less CPU time than the full browser. */
-const CHROMIUM = process.env["CHROMIUM"] ?? "/usr/bin/chromium-headless-shell";
-/** Generous, for busy machines. */
-export const PATIENCE_MS = 30_000;
-const FLAGS = [
-  "--no-sandbox",
-  "--disable-gpu",
-  "--no-first-run",
-  "--disable-background-networking",
-  "--disable-component-update",
-  "--disable-sync",
-  "--in-process-gpu",
-];
-/** A test's page lives for seconds, so optimizing its module costs more than it saves. */
-const UNOPTIMIZED = "--js-flags=--no-wasm-tier-up --no-wasm-dynamic-tiering";
+export { startBenchmarkBrowser, startBrowser } from "./launch";
+
+/** Generous, because a sweep of "What if?" computes for 10 s on an idle machine. */
+export const PATIENCE_MS = 90_000;
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 export const DIST = process.env.ZABLAB_PAGE ?? here("../../www/dist");
 const PICTURES = process.env["PICTURES_DIR"] ?? here("../../target/pictures");
@@ -56,6 +40,8 @@ export type Reader = {
   size?: Size;
   /** Emulates `prefers-reduced-motion`, which also turns autoplay off. */
   calm?: boolean;
+  /** Plays as fast as the machine can draw, for a test that waits only for the end of a playback. */
+  hurried?: boolean;
   /** Skips the front door. */
   greeted?: boolean;
   /** Allows the service worker. */
@@ -73,7 +59,7 @@ export type Visit = {
   page: Page;
   /** The URLs of all requests. */
   requests: string[];
-  /** Ends the visit before the test ends, so that the test's next visit can reuse the page. */
+  /** Ends the visit before the test ends, so that the test's next visit can reuse its context. */
   close: () => Promise<void>;
 };
 
@@ -84,42 +70,30 @@ export type Lab = {
   close: () => Promise<void>;
 };
 
-/** Chromium itself occasionally crashes in `getenv` while it starts, before it has opened a page. */
-function launchChromium(args: string[]): Promise<Browser> {
-  const launch = (): Promise<Browser> => chromium.launch({ executablePath: CHROMIUM, args });
-  return launch().catch(launch).catch(launch);
-}
-
-/** A flag in `flags` replaces a default flag of the same name. */
-export const startBrowser = (flags: string[] = []): Promise<Browser> =>
-  launchChromium([...FLAGS, UNOPTIMIZED, ...flags]).then(watchBrowser);
-
-/** Starts a browser that optimizes WebAssembly, as those of users do. */
-export const startBenchmarkBrowser = (): Promise<Browser> => launchChromium(FLAGS);
-
 /** Serves `folder` under `path`, for visits with `browser`. */
 export const serveLab = async (browser: Browser, path = "/", folder = DIST): Promise<Lab> => {
   const server = await serve(folder, path);
-  const idle: IdlePages = new Map();
-  return {
-    url: server.url,
-    open: (reader = {}) => visit(browser, idle, server.url, reader),
-    close: server.close,
-  };
+  const modules: string[] = [];
+  for await (const name of glob("assets/zablab_wasm*.wasm", { cwd: folder })) modules.push(name);
+  const site: Site = { browser, url: server.url, modules, idle: new Map() };
+  return { url: server.url, open: (reader = {}) => visit(site, reader), close: server.close };
 };
 
-/** Pages that a test has closed cleanly, by the options that cannot be changed later. */
-type IdlePages = Map<string, Page>;
+type Site = {
+  browser: Browser;
+  url: string;
+  /** The simulator's module, if the site has one. */
+  modules: string[];
+  /** The profiles that no visit uses, by the options that cannot be changed later. */
+  idle: Map<string, Profile[]>;
+};
 
-const newPage = async (
-  browser: Browser,
-  locale: Language,
-  hasTouch: boolean,
-  keeps: boolean,
-): Promise<Page> => {
-  const context = await browser.newContext({ locale, hasTouch });
+type Traits = { locale: Language; hasTouch: boolean; keeps: boolean };
+
+async function newProfile(site: Site, { locale, hasTouch, keeps }: Traits): Promise<Profile> {
+  const context = await site.browser.newContext({ locale, hasTouch });
   context.setDefaultTimeout(PATIENCE_MS);
-  await context.addInitScript(installClock);
+  await context.addInitScript(installClock, STEP_MS);
   await context.addInitScript(countFrames);
   await watchRevisions(context);
   // The service worker would download all files in the background.
@@ -127,58 +101,45 @@ const newPage = async (
     await context.addInitScript(() => {
       Reflect.deleteProperty(Navigator.prototype, "serviceWorker");
     });
-  return context.newPage();
-};
+  const modules = site.modules.map((name) => site.url + name);
+  return keepWarm(context, new URL(BLANK, site.url).href, modules);
+}
 
-/** Leaves the lab and clears its storage. A reused page loads in half the time of a new one. */
-const reset = async (page: Page, url: string): Promise<void> => {
-  await page.mouse.move(0, 0);
-  await page.goto(new URL(BLANK, url).href);
-  await page.evaluate(() => {
-    window.localStorage.clear();
-    window.sessionStorage.clear();
-  });
-};
-
-const visit = async (
-  browser: Browser,
-  idle: IdlePages,
-  url: string,
-  reader: Reader,
-): Promise<Visit> => {
+async function visit(site: Site, reader: Reader): Promise<Visit> {
   const {
     language = "en",
     theme = "light",
     size = SIZES.desktop,
     calm = false,
+    hurried = false,
     greeted = false,
     keeps = false,
     route = "",
   } = reader;
-  const hasTouch = size.width < 720;
-  const key = `${language} ${hasTouch}`;
-  const isReusable = !keeps && !reader.prepare && !reader.url;
-  const reused = isReusable ? idle.get(key) : undefined;
-  if (reused) idle.delete(key);
-  const page = reused ?? (await newPage(browser, language, hasTouch, keeps));
-  const context = page.context();
+  const traits = { locale: language, hasTouch: size.width < 720, keeps };
+  const idle = site.idle.get(JSON.stringify(traits)) ?? [];
+  site.idle.set(JSON.stringify(traits), idle);
+  const profile = idle.pop() ?? (await newProfile(site, traits));
+  const { context, keeper } = profile;
+  if (greeted) await keeper.evaluate(() => window.localStorage.setItem("zablab.first", "closed"));
+
+  // What `prepare` does to a page, and the session storage of another origin, cannot be undone.
+  const isReusable = !reader.prepare && !reader.url;
+  const page = (isReusable ? profile.spare : undefined) ?? (await context.newPage());
+  if (isReusable) profile.spare = page;
   await page.setViewportSize(size);
   await page.emulateMedia({ colorScheme: theme, reducedMotion: calm ? "reduce" : "no-preference" });
-  if (greeted) {
-    if (!reused) await reset(page, url);
-    await page.evaluate(() => window.localStorage.setItem("zablab.first", "closed"));
-  }
+  const hurry = hurried ? await page.addInitScript(() => (window.isClockHurried = true)) : null;
+
   const requests = watchRequests(context);
   let isClosed = false;
   const close = async (): Promise<void> => {
     assertNoPageErrors();
     for (const event of ["request", "requestfailed", "response"]) context.removeAllListeners(event);
-    if (isReusable && context.pages().length === 1 && !idle.has(key)) {
-      await whileDiscarding(context, () => reset(page, url));
-      idle.set(key, page);
-    } else {
-      await whileDiscarding(context, () => context.close());
-    }
+    await hurry?.dispose();
+    // A service worker and its caches would serve the next visit.
+    await whileDiscarding(context, () => (keeps ? context.close() : empty(profile, requests)));
+    if (!keeps) idle.push(profile);
     isClosed = true;
   };
   onTestFinished(async ({ task }) => {
@@ -190,10 +151,10 @@ const visit = async (
     await whileDiscarding(context, () => context.close());
   });
   await reader.prepare?.(page);
-  await page.goto((reader.url ?? url) + route);
+  await page.goto((reader.url ?? site.url) + route);
   await page.locator("#app > *").first().waitFor();
   return { page, requests, close };
-};
+}
 
 /** Reports failed requests as errors. Returns a growing list of the URLs of all requests. */
 const watchRequests = (context: BrowserContext): string[] => {
@@ -288,6 +249,16 @@ export const axeFindings = async (
     ),
   );
 };
+
+/** Shares no factor with the strides of other sweeps, so that CI reaches every combination. */
+const AXE_STRIDE = 5;
+
+/** The screens that tests pass on their way are one sweep. CI checks those of some tests. */
+export async function expectAccessible(page: Page, scope: { within?: string } = {}): Promise<void> {
+  const { skip } = inTurn(expect.getState().currentTestName ?? "", AXE_STRIDE);
+  if (skip) return;
+  expect(await axeFindings(page, scope)).toEqual([]);
+}
 
 /**
  * Returns horizontal overflow: of the page, of elements that do not match `may`, and controls

@@ -2,12 +2,10 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
-import actions from "../../messages/en/actions.json";
-import dialogs from "../../messages/en/dialogs.json";
-import ui from "../../messages/en/ui.json";
 import { test } from "./fixtures";
 import { picture } from "./harness";
 import { button, download, opened, saved, state } from "./reader";
+import { en } from "./wording";
 
 /** Makes the browser refuse every further write, as a full storage does. */
 function fillStorage(): void {
@@ -17,11 +15,11 @@ function fillStorage(): void {
 }
 
 const storageNotice = (page: Page) =>
-  page.getByRole("alert").filter({ hasText: dialogs["storage.refused"] });
+  page.getByRole("alert").filter({ hasText: en("storage.refused") });
 
 async function openGifStops(page: Page) {
-  await button(page, ui["header.share"]).click();
-  await button(page, dialogs["share.gif"]).click();
+  await button(page, en("header.share")).click();
+  await button(page, en("share.gif")).click();
   return page.locator("[data-stops] input");
 }
 
@@ -38,8 +36,8 @@ test("every click on the ensemble's size counts while the simulator loads", asyn
       });
     },
   });
-  await page.getByRole("button", { name: actions["size.servers.button"] }).dblclick();
-  await button(page, actions["size.clients.add"]).dblclick();
+  await page.getByRole("button", { name: en("size.servers.button") }).dblclick();
+  await button(page, en("size.clients.add")).dblclick();
   release();
   await expect
     .poll(async () => {
@@ -109,8 +107,8 @@ test("a long name stays inside an exported picture", async ({ lab }) => {
   const { page } = await lab.open({ calm: true, route: "#/lab" });
   await opened(page);
   await page.evaluate(() => window.zablab.lab.edits.act(`c1: create /${"Щ".repeat(400)} "a\\nb"`));
-  await button(page, ui["header.share"]).click();
-  const svg = (await download(page, dialogs["share.svg"])).toString();
+  await button(page, en("header.share")).click();
+  const svg = (await download(page, en("share.svg"))).toString();
 
   const overflows = await page.evaluate((svg) => {
     const holder = document.body.appendChild(document.createElement("div"));

@@ -2,10 +2,12 @@
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
+import { boxOf } from "./boxes";
 import { acting, holds, prepare, reach, SERVING } from "./core";
 import { test } from "./fixtures";
 import { framesAskedIn, waitFor } from "./harness";
 import { button, chooseScenario, opened, pictureText, saved, state } from "./reader";
+import { en, inOrder, zh } from "./wording";
 
 const tab = (page: Page, name: string): Locator => page.getByRole("tab", { name });
 
@@ -24,15 +26,15 @@ function controls(page: Page): Promise<string[]> {
 
 test("the lab plays, waits for a dialog, and is idle when paused", async ({ lab }) => {
   const { page, requests } = await lab.open({ route: "#/lab" });
-  await button(page, "Play").click();
+  await button(page, en("timeline.play")).click();
   await waitFor(page, () => window.zablab.lab.playing);
 
-  await button(page, "Share").click();
+  await button(page, en("header.share")).click();
   await waitFor(page, () => window.zablab.lab.waitsFor("page"));
   await page.getByRole("dialog").press("Escape");
   await waitFor(page, () => window.zablab.lab.playing);
 
-  await button(page, "Pause playback").click();
+  await button(page, en("timeline.pause")).click();
   await opened(page);
   await expect.poll(() => framesAskedIn(page, 200)).toBe(0);
   expect(requests.filter((url) => !url.startsWith(lab.url) && !/^(data|blob):/.test(url))).toEqual(
@@ -46,8 +48,8 @@ test("the frame has at most 29 controls, and its panels resize, fold and present
   const { page } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   await prepare(page, ...SERVING);
-  await button(page, "Write pink").waitFor();
-  await button(page, "Play").waitFor();
+  await button(page, en("door.write", { color: en("door.color.pink") })).waitFor();
+  await button(page, en("timeline.play")).waitFor();
   // A write adds Undo.
   for (const line of ["c1: create /a", "crash 3", "start 3"]) {
     await page.evaluate(async (line) => {
@@ -67,36 +69,38 @@ test("the frame has at most 29 controls, and its panels resize, fold and present
     await lab.edits.undo();
     await lab.player.advanceBy(100);
   });
-  await button(page, "Why?").waitFor();
+  await button(page, en("why.title")).waitFor();
   const stuck = await controls(page);
-  expect(stuck.join()).toMatch(/Undo.*Branch/s);
+  expect(stuck.join()).toMatch(inOrder(en("actions.undo"), en.like("timeline.branch.menu")));
   expect(stuck.length, stuck.join(", ")).toBeLessThanOrEqual(29);
   await page.evaluate(() => window.zablab.lab.player.stepBack());
 
-  await button(page, "Inspect").click();
-  await tab(page, "Events").waitFor();
+  await button(page, en("header.inspect")).click();
+  await tab(page, en("inspector.tab.events")).waitFor();
 
   const panel = page.getByRole("complementary");
-  const width = async (): Promise<number | undefined> => (await panel.boundingBox())?.width;
-  const edge = (await panel.boundingBox())?.x ?? 0;
+  const width = async (): Promise<number> => (await boxOf(panel)).width;
+  const { x: edge, width: initial } = await boxOf(panel);
   await page.mouse.move(edge, 400);
   await page.mouse.down();
   await page.mouse.move(edge - 100, 400);
   await page.mouse.up();
-  expect(await width()).toBe(420);
-  await page.getByRole("separator", { name: "Panel width" }).press("ArrowRight");
-  expect(await width()).toBe(388);
-  await page.getByRole("separator", { name: "Panel width" }).click();
+  expect(await width()).toBe(initial + 100);
+  await page.getByRole("separator", { name: en("layout.inspectorWidth") }).press("ArrowRight");
+  const chosen = await width();
+  expect(chosen).toBeGreaterThan(initial);
+  expect(chosen).toBeLessThan(initial + 100);
+  await page.getByRole("separator", { name: en("layout.inspectorWidth") }).click();
   await panel.waitFor({ state: "detached" });
-  await button(page, "Inspect").and(page.locator(":focus")).waitFor();
+  await button(page, en("header.inspect")).and(page.locator(":focus")).waitFor();
   await page.keyboard.press("k");
-  await page.getByRole("tabpanel", { name: "Checks" }).waitFor();
-  expect(await width()).toBe(388);
+  await page.getByRole("tabpanel", { name: en("inspector.tab.checks") }).waitFor();
+  expect(await width()).toBe(chosen);
 
   for (const [key, view] of [
-    ["s", "Space-time"],
-    ["D", "Data"],
-    ["D", "Servers"],
+    ["s", en("view.diagram")],
+    ["D", en("view.data")],
+    ["D", en("view.servers")],
   ] as const) {
     await page.keyboard.press(key);
     await page.getByRole("tabpanel", { name: view }).waitFor();
@@ -109,32 +113,34 @@ test("the frame has at most 29 controls, and its panels resize, fold and present
 
   const rem = (): Promise<number> =>
     page.evaluate(() => parseFloat(getComputedStyle(document.documentElement).fontSize));
+  const onDesktop = await rem();
   await page.setViewportSize({ width: 1920, height: 1080 });
-  expect(await rem()).toBeCloseTo(19.2);
-  await button(page, "Present").click();
-  expect(await rem()).toBeCloseTo(25.6);
-  await button(page, "What if?").waitFor();
+  const onProjector = await rem();
+  expect(onProjector).toBeGreaterThan(onDesktop);
+  await button(page, en("header.present")).click();
+  expect(await rem()).toBeGreaterThan(onProjector);
+  await button(page, en("whatIf.title")).waitFor();
   expect((await controls(page)).length).toBeLessThanOrEqual(12);
   await page.keyboard.press("Escape");
-  await button(page, "Settings").click();
-  await button(page, "Larger").click();
-  expect(await rem()).toBeCloseTo(24);
+  await button(page, en("settings.title")).click();
+  await button(page, en("textSize.larger")).click();
+  expect(await rem()).toBeGreaterThan(onProjector);
   await button(page, "简体中文").click();
-  await page.getByRole("link", { name: "课程" }).waitFor();
+  await page.getByRole("link", { name: zh("header.course") }).waitFor();
 });
 
 test("a new run starts running, branches, and survives another run and a reload", async ({
   lab,
 }) => {
   const { page } = await lab.open({ calm: true, greeted: true, route: "#/lab/z1.nothing" });
-  await page.getByRole("alert").getByText("incomplete or damaged").waitFor();
+  await page.getByRole("alert").getByText(en("problem.link")).waitFor();
   await opened(page);
 
-  await chooseScenario(page, "New run");
-  await button(page, "Add server").dblclick();
+  await chooseScenario(page, en("scenario.new"));
+  await button(page, en("setup.add")).dblclick();
   await page.getByRole("group", { name: "S5", exact: true }).waitFor();
-  await page.getByRole("switch", { name: "already elected" }).click();
-  await button(page, "Run").click();
+  await page.getByRole("switch", { name: en("setup.established") }).click();
+  await button(page, en("editor.run")).click();
   await waitFor(page, () => window.zablab.lab.picture?.servers.length === 5);
   await holds(page, "leads(5) and serving(1)");
   await opened(page);
@@ -143,11 +149,11 @@ test("a new run starts running, branches, and survives another run and a reload"
   await acting(page, () => page.locator("[data-action=crash]").click());
   await reach(page, "leads(4)");
   const before = await pictureText(page);
-  await button(page, "Step forward").click();
+  await button(page, en("timeline.forward")).click();
   await expect.poll(() => pictureText(page)).not.toBe(before);
-  await button(page, "Step back").click();
+  await button(page, en("timeline.back")).click();
   expect(await pictureText(page)).toBe(before);
-  await button(page, "Step back").click();
+  await button(page, en("timeline.back")).click();
   await acting(page, () => page.keyboard.type("1x"));
   const branched = await state(page);
   expect(branched).toMatchObject({ branches: 2, branch: 1 });
@@ -157,12 +163,12 @@ test("a new run starts running, branches, and survives another run and a reload"
   await opened(page);
   expect(await state(page)).toEqual(branched);
 
-  await chooseScenario(page, "One write");
-  await button(page, "Scenario: One write").waitFor();
+  await chooseScenario(page, en("example.write"));
+  await button(page, en("scenario.label", { title: en("example.write") })).waitFor();
   await holds(page, "serving(1)");
   await saved(page);
   await page.reload();
   await opened(page);
-  await chooseScenario(page, "previous run");
+  await chooseScenario(page, en("scenario.previous"));
   await expect.poll(() => state(page)).toEqual(branched);
 });

@@ -3,8 +3,9 @@ import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
 import { runUntil } from "./clock";
-import { test } from "./fixtures";
-import { axeFindings, sideways, SIZES } from "./harness";
+import { test, walkthrough } from "./fixtures";
+import { expectAccessible, sideways, SIZES } from "./harness";
+import { en, zh } from "./wording";
 
 /** Plays until an element exists. */
 async function playTo(page: Page, selector: string): Promise<void> {
@@ -21,60 +22,61 @@ async function press(page: Page, selector: string): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
-test("the opening lesson plays without the simulator, and a lesson works by keyboard", async ({
-  lab,
-}) => {
-  let release = (): void => undefined;
-  const released = new Promise<void>((resolve) => (release = resolve));
-  const { page, close } = await lab.open({
-    route: "#/lesson/why-zookeeper",
-    prepare: async (page) => {
-      await page.context().route("**/*.wasm", (route) => released.then(() => route.continue()));
-    },
-  });
-  await page.locator(".lesson:not([data-seeking]) [data-host=c1]").press("Enter");
-  await press(page, "[data-skip]");
-  await page.getByText("I am the master").last().waitFor();
-  expect(await page.evaluate(() => window.zablab.lab.status)).toBe("loading");
-  release();
+walkthrough(
+  "the opening lesson plays without the simulator, and a lesson works by keyboard",
+  async ({ lab }) => {
+    let release = (): void => undefined;
+    const released = new Promise<void>((resolve) => (release = resolve));
+    const { page, close } = await lab.open({
+      route: "#/lesson/why-zookeeper",
+      prepare: async (page) => {
+        await page.context().route("**/*.wasm", (route) => released.then(() => route.continue()));
+      },
+    });
+    await page.locator(".lesson:not([data-seeking]) [data-host=c1]").press("Enter");
+    await press(page, "[data-skip]");
+    await page.getByText("I am the master").last().waitFor();
+    expect(await page.evaluate(() => window.zablab.lab.status)).toBe("loading");
+    release();
 
-  await page.evaluate(() => (window.location.hash = "#/lesson/leader-election/names"));
-  for (const [key, from, to] of [
-    ["n", "names", "end"],
-    ["N", "end", "names"],
-  ] as const) {
-    await page.locator(`[data-part=${from}]:not([data-seeking])`).waitFor();
-    await page.keyboard.press(key);
-    await page.locator(`[data-part=${to}]`).waitFor();
-  }
+    await page.evaluate(() => (window.location.hash = "#/lesson/leader-election/names"));
+    for (const [key, from, to] of [
+      ["n", "names", "end"],
+      ["N", "end", "names"],
+    ] as const) {
+      await page.locator(`[data-part=${from}]:not([data-seeking])`).waitFor();
+      await page.keyboard.press(key);
+      await page.locator(`[data-part=${to}]`).waitFor();
+    }
 
-  await page.evaluate(() => (window.location.hash = "#/lesson/el-1/q2"));
-  await page.locator("[data-part=latecomer]:not([data-seeking])").waitFor();
-  expect(await page.locator("[data-spoiler]:visible").count()).toBe(0);
-  expect(await axeFindings(page)).toEqual([]);
-  await press(page, "[data-answer=takes-over]");
-  await press(page, "[data-skip]");
-  await page.getByRole("heading", { name: "No, it follows S2", exact: true }).waitFor();
-  expect(await page.locator("h2 + [data-feedback]").innerText()).toContain(
-    "You predicted: Yes, it has the highest id.",
-  );
-  await page.locator("[data-scrubber]").press("Home");
-  await page.keyboard.press("ArrowRight");
-  const caption = await page.locator("[data-caption]").innerText();
-  expect(await page.locator("[data-scrubber]").getAttribute("aria-valuetext")).toBe(caption);
-  expect(await axeFindings(page)).toEqual([]);
-  await page.evaluate(() => window.zablab.lab.player.setSpeed(4));
-  await press(page, "[data-continue]");
-  await page.getByText("A latecomer joins the current leader").waitFor();
-  await press(page, "[data-continue]");
-  await playTo(page, "[data-mode=task]:not([data-seeking])");
-  await press(page, "[data-host=s2]");
-  await press(page, "[data-action=crash]");
-  await playTo(page, "text=Task complete");
-  await close();
-});
+    await page.evaluate(() => (window.location.hash = "#/lesson/el-1/q2"));
+    await page.locator("[data-part=latecomer]:not([data-seeking])").waitFor();
+    expect(await page.locator("[data-spoiler]:visible").count()).toBe(0);
+    await expectAccessible(page);
+    await press(page, "[data-answer=takes-over]");
+    await press(page, "[data-skip]");
+    await page.getByRole("heading", { name: "No, it follows S2", exact: true }).waitFor();
+    expect(await page.locator("h2 + [data-feedback]").innerText()).toContain(
+      en("lesson.wrong", { choice: "Yes, it has the highest id" }),
+    );
+    await page.locator("[data-scrubber]").press("Home");
+    await page.keyboard.press("ArrowRight");
+    const caption = await page.locator("[data-caption]").innerText();
+    expect(await page.locator("[data-scrubber]").getAttribute("aria-valuetext")).toBe(caption);
+    await expectAccessible(page);
+    await page.evaluate(() => window.zablab.lab.player.setSpeed(4));
+    await press(page, "[data-continue]");
+    await page.getByText("A latecomer joins the current leader").waitFor();
+    await press(page, "[data-continue]");
+    await playTo(page, "[data-mode=task]:not([data-seeking])");
+    await press(page, "[data-host=s2]");
+    await press(page, "[data-action=crash]");
+    await playTo(page, `text=${en("lesson.taskDone")}`);
+    await close();
+  },
+);
 
-test("on a phone, a failed attempt is explained and can be undone", async ({ lab }) => {
+walkthrough("on a phone, a failed attempt is explained and can be undone", async ({ lab }) => {
   const { page, close } = await lab.open({
     route: "#/lesson/locks/hand-over",
     size: SIZES.phone,
@@ -91,9 +93,10 @@ test("on a phone, a failed attempt is explained and can be undone", async ({ lab
   await page.locator("[data-scrubber]").tap({ position: { x: 4, y: 22 } });
   expect(await page.locator("[data-scrubber]").inputValue()).toBe("0");
   await offer("disconnect", "[data-outcome=still-held]");
-  expect([...(await axeFindings(page)), ...(await sideways(page, "header"))]).toEqual([]);
-  await page.getByRole("button", { name: /退回到.*C1/ }).tap();
-  await offer("release", "text=任务完成");
+  expect(await sideways(page, "header")).toEqual([]);
+  await expectAccessible(page);
+  await page.getByRole("button", { name: zh.like("lesson.goBack", { action: /.*C1.*/ }) }).tap();
+  await offer("release", `text=${zh("lesson.taskDone")}`);
   await close();
 });
 
@@ -102,7 +105,12 @@ test.for([
   { route: "lost-disks/replace-disks", offers: ["wipe-s1", "wipe-s3"], subject: "s1" },
 ])("on a small phone, the feedback of $route leaves its subject in view", async (task, { lab }) => {
   const size = { width: 390, height: 664 };
-  const { page, close } = await lab.open({ route: `#/lesson/${task.route}`, size, calm: true });
+  const { page, close } = await lab.open({
+    hurried: true,
+    route: `#/lesson/${task.route}`,
+    size,
+    calm: true,
+  });
   for (const name of task.offers) {
     await page.locator(`.lesson:not([data-seeking], :has([data-busy])) [data-offer=${name}]`).tap();
   }
@@ -123,7 +131,7 @@ test("reading a summary and a sweep does not finish a lesson", async ({ lab }) =
   await press(page, "[data-back]");
   await page.locator("[data-sweep=done] [role=slider]").press("ArrowRight");
   await page
-    .getByText(/cannot commit for 11\ss/)
+    .getByText(en.like("whatIf.outage.caption", { time: "11 s" }))
     .first()
     .waitFor();
   await press(page, "[data-continue]");
@@ -133,20 +141,28 @@ test("reading a summary and a sweep does not finish a lesson", async ({ lab }) =
 });
 
 test("a lesson ends on its sweep, and then on its frames and stories", async ({ lab }) => {
-  const { page, close } = await lab.open({ route: "#/lesson/majority/lose-a-site", calm: true });
+  const { page, close } = await lab.open({
+    hurried: true,
+    route: "#/lesson/majority/lose-a-site",
+    calm: true,
+  });
   await page.locator("[data-part]:not([data-seeking]) [data-answer=no]").click();
   await playTo(page, ".verdict.text-ok");
   await press(page, "[data-continue]");
   await page.locator("[data-part=every-size]:not([data-seeking]) [data-sweep=done]").waitFor();
   await press(page, "[data-continue]");
 
-  await page.locator("[data-chapter-progress]", { hasText: /0 of \d+ done/ }).waitFor();
+  await page
+    .locator("[data-chapter-progress]", {
+      hasText: en.like("course.done", { done: 0, all: /\d+/ }),
+    })
+    .waitFor();
   await page.getByRole("link", { name: "Losing the quorum" }).waitFor();
   expect(await page.locator("[data-recap] svg").count()).toBe(3);
   expect(await page.locator("[data-exam] section").isVisible()).toBe(false);
-  await page.getByText("Exam and interview notes").click();
+  await page.getByText(en("lesson.exam")).click();
   expect(await page.locator("[data-exam] section").isVisible()).toBe(true);
-  expect(await axeFindings(page)).toEqual([]);
+  await expectAccessible(page);
 
   await page.getByRole("link", { name: "Neither side has 3 of the 4 servers" }).click();
   await page.locator("[data-part=even-split]").waitFor();

@@ -6,12 +6,15 @@ import { startEnsemble } from "./ensemble";
 import { test } from "./fixtures";
 import { picture } from "./harness";
 import { allowError } from "./page-errors";
+import { en } from "./wording";
+
+const QUORUM_LINE = en.like("stage.count.enough", { count: /\d[^\n:]*/ });
 
 /** What a page states, by subject. It has no entry for what it does not know. */
 type Claims = Record<string, unknown>;
 
 function claimsOf(page: Page): Promise<{ isFromStatus: boolean; claims: Claims }> {
-  return page.evaluate(() => {
+  return page.evaluate((quorumLine) => {
     const shown = window.zablabLive.lab.picture;
     const { ensemble, faults, servers = [], cuts = [] } = shown ?? {};
     const claims: Record<string, unknown> = {
@@ -37,11 +40,11 @@ function claimsOf(page: Page): Promise<{ isFromStatus: boolean; claims: Claims }
         if (state === "applied") claims[`${entry} is known to be committed`] = true;
       }
     }
-    for (const [line] of document.body.innerText.matchAll(/\d of \d[^\n:]*: (a|no) quorum/g)) {
+    for (const [line] of document.body.innerText.matchAll(new RegExp(quorumLine, "g"))) {
       claims[line] = true;
     }
     return { isFromStatus: shown?.isFromStatus === true, claims };
-  });
+  }, QUORUM_LINE.source);
 }
 
 const FAULTS: [actions: string[], leaders: number][] = [

@@ -4,7 +4,8 @@ import { afterAll, beforeAll, expect } from "vitest";
 import { type Ensemble, startEnsemble } from "./ensemble";
 import { openPanel } from "./reader";
 import { test } from "./fixtures";
-import { axeFindings, picture } from "./harness";
+import { expectAccessible, picture } from "./harness";
+import { en } from "./wording";
 
 let ensemble: Ensemble;
 beforeAll(async () => {
@@ -16,15 +17,15 @@ test("the tree and the console share a session with the real servers", async ({ 
   const { page } = await lab.open({ ...ensemble.live, calm: true });
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   const row = (path: string) => page.locator(`[role=treeitem][title="${path}"]`);
-  const value = page.getByRole("textbox", { name: "Value", exact: true });
+  const value = page.getByRole("textbox", { name: en("gateway.value"), exact: true });
   const valueIs = (text: string) => expect.poll(() => value.inputValue()).toBe(text);
-  const prompt = page.getByRole("textbox", { name: "zkCli command" });
+  const prompt = page.getByRole("textbox", { name: en("gateway.console.command") });
   const enter = async (line: string): Promise<void> => {
     await prompt.fill(line);
     await prompt.press("Enter");
   };
 
-  await openPanel(page, "Znodes");
+  await openPanel(page, en("inspector.tab.znodes"));
   await row("/zookeeper").waitFor();
   await ensemble.cli("create", "/app", "pool=16");
   await row("/app").click();
@@ -32,32 +33,35 @@ test("the tree and the console share a session with the real servers", async ({ 
 
   // A conflicting write keeps the typed text, and is overwritten only on request.
   await value.fill("pool=32");
-  await openPanel(page, "Details");
+  await openPanel(page, en("inspector.tab.details"));
   await ensemble.cli("set", "/app", "pool=8");
-  await openPanel(page, "Znodes");
-  await page.getByText("The value changed after you began editing").waitFor();
+  await openPanel(page, en("inspector.tab.znodes"));
+  await page.getByText(en("gateway.edit.conflict")).waitFor();
   await valueIs("pool=32");
-  expect(await axeFindings(page)).toEqual([]);
+  await expectAccessible(page);
   await picture(page, "live-znodes");
-  await button("Overwrite version 1").click();
-  await page.getByText("Saved as version 2").waitFor();
-  await button("Hex").click();
+  await button(en("gateway.edit.overwrite", { version: 1 })).click();
+  await page.getByText(en("gateway.edit.saved", { version: 2 })).waitFor();
+  await button(en("gateway.format.hex")).click();
   await valueIs("70 6f 6f 6c 3d 33 32");
   await value.fill("00 ff");
   await value.press("Control+Enter");
-  await page.getByText("Saved as version 3").waitFor();
+  await page.getByText(en("gateway.edit.saved", { version: 3 })).waitFor();
   expect(await ensemble.cli("get", "-b", "/app")).toBe("AP8=\n");
 
   // The ACL admits only the user bob, whose password is "secret".
-  await button("New znode").click();
-  await page.getByLabel("Path", { exact: true }).fill("/app/<b>key");
-  await page.getByRole("dialog").getByRole("textbox", { name: "Value" }).fill("hidden");
+  await button(en("data.form.new")).click();
+  await page.getByLabel(en("data.form.path"), { exact: true }).fill("/app/<b>key");
+  await page
+    .getByRole("dialog")
+    .getByRole("textbox", { name: en("gateway.value") })
+    .fill("hidden");
   await page
     .getByLabel("ACL", { exact: true })
     .fill("digest:bob:fyVmFCwVbTJYrznoSu1koqYEYF0=:cdrwa");
-  await button("Create").click();
-  await page.getByText("NOAUTH: the ACL does not permit").waitFor();
-  await button("Console").click();
+  await button(en("data.form.create")).click();
+  await page.getByText(en("gateway.code.NOAUTH")).waitFor();
+  await button(en("action.request")).click();
   await enter("addauth digest bob:secret");
   await valueIs("hidden");
   await prompt.fill("ls /app/");
@@ -67,11 +71,11 @@ test("the tree and the console share a session with the real servers", async ({ 
   await page.getByRole("log").getByText("[<b>key]").waitFor();
 
   await page.locator("[type=search]:not(header *)").fill("KEY");
-  await page.getByText("1 match").waitFor();
+  await page.getByText(en("data.matches", { count: 1 })).waitFor();
   await page.locator("[type=search]:not(header *)").fill("");
   await page.getByRole("tree").press("ArrowLeft");
-  await button("Delete znode").press("Enter");
-  await button("Delete 2 znodes").press("Enter");
+  await button(en("gateway.delete.open")).press("Enter");
+  await button(en("gateway.delete.all", { count: 2 })).press("Enter");
   await row("/app").waitFor({ state: "detached" });
   await page.getByRole("log").getByText("type:NodeChildrenChanged path:/app").waitFor();
   expect(await ensemble.cli("ls", "/")).toBe("[zookeeper]\n");
@@ -80,9 +84,9 @@ test("the tree and the console share a session with the real servers", async ({ 
 test("a write that waits for a quorum says so, and cannot be discarded", async ({ lab }) => {
   const { page } = await lab.open({ ...ensemble.live, calm: true });
   await ensemble.cli("create", "/waiting", "old");
-  await openPanel(page, "Znodes");
+  await openPanel(page, en("inspector.tab.znodes"));
   await page.locator('[role=treeitem][title="/waiting"]').click();
-  const value = page.getByRole("textbox", { name: "Value", exact: true });
+  const value = page.getByRole("textbox", { name: en("gateway.value"), exact: true });
   await expect.poll(() => value.inputValue()).toBe("old");
   await value.fill("new");
 
@@ -90,10 +94,10 @@ test("a write that waits for a quorum says so, and cannot be discarded", async (
   const followers = servers.flatMap(({ id }) => (id === leader ? [] : id)).join(",");
   await ensemble.perform(`pause ${followers}`);
   await value.press("Control+Enter");
-  await page.getByText("Waiting for a reply…").waitFor();
-  await page.getByRole("button", { name: "Discard" }).dispatchEvent("click");
+  await page.getByText(en("gateway.waiting")).waitFor();
+  await page.getByRole("button", { name: en("gateway.edit.discard") }).dispatchEvent("click");
   expect(await value.inputValue()).toBe("new");
 
   await ensemble.perform(`resume ${followers}`);
-  await page.getByText("Saved as version 1").waitFor();
+  await page.getByText(en("gateway.edit.saved", { version: 1 })).waitFor();
 });

@@ -4,9 +4,10 @@ import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
 
 import { card, type Ensemble, startEnsemble } from "./ensemble";
 import { test } from "./fixtures";
-import { axeFindings, picture } from "./harness";
+import { expectAccessible, picture } from "./harness";
 import { allowError, expectError } from "./page-errors";
 import { openPanel, opened, saved, state } from "./reader";
+import { anyOf, en, inOrder } from "./wording";
 
 /** It records nothing, so the page has only the status to draw. */
 let ensemble: Ensemble;
@@ -25,57 +26,69 @@ test("the page shows the real servers, and its faults reach their processes", as
   const { leader, servers } = await ensemble.status();
   const id = leader ?? 0;
   for (const { id, pid, port } of servers)
-    await describes(page, id).toContain(`pid ${pid}, port ${port}`);
+    await describes(page, id).toContain(`pid ${pid}, ${en("live.port", { port: String(port) })}`);
   await describes(page, id).toContain("LEADING, epoch 1");
-  await page.getByRole("region", { name: "Real servers" }).waitFor();
+  await page.getByRole("region", { name: en("header.real") }).waitFor();
 
   await card(page, id).click();
   await expect
     .poll(() => page.getByRole("toolbar").locator("[data-action]").allInnerTexts())
     .toEqual(
-      ["Kill", "Pause", "Partition"].map((label) => expect.stringContaining(label) as string),
+      [en("action.real.crash"), en("action.pause"), en("action.partition")].map(
+        (label) => expect.stringContaining(label) as string,
+      ),
     );
-  expect(await axeFindings(page)).toEqual([]);
+  await expectAccessible(page);
   await picture(page, "live");
 
   // The second click of a double click must not act on the menu that the first one has changed.
-  await page.getByRole("toolbar").getByRole("button", { name: "Pause" }).dblclick();
+  await page
+    .getByRole("toolbar")
+    .getByRole("button", { name: en("action.pause") })
+    .dblclick();
   await expect.poll(() => server(id)).toMatchObject({ process: "paused" });
+  // The buttons move when the page learns of each change.
+  const offers = (name: string) =>
+    page.getByRole("toolbar").getByRole("button", { name }).waitFor();
+  await offers(en("action.resume"));
   await ensemble.perform(`resume ${id}`);
-  await press(page, "Kill");
-  await describes(page, id).toMatch(/DOWN.*killed/);
+  await offers(en("action.pause"));
+  await press(page, en("action.real.crash"));
+  await describes(page, id).toMatch(inOrder("DOWN", en("live.process.killed")));
   expect(await server(id)).toMatchObject({ process: "down" });
-  await page.getByText(/is the leader in epoch 2/).waitFor();
-  await press(page, "Start");
+  await page.getByText(en.like("live.caption.leader", { epoch: 2 })).waitFor();
+  await press(page, en("action.start"));
   await describes(page, id).toContain("FOLLOWING, epoch 2");
   await describes(page, id).toContain(`pid ${(await server(id))?.pid}`);
 
-  await press(page, "Partition");
-  await describes(page, id).toContain("blocked");
+  await press(page, en("action.partition"));
+  await describes(page, id).toMatch(
+    anyOf(en.like("stage.link.blocked"), en.like("stage.name.oneWay")),
+  );
   expect((await ensemble.status()).blocked).toHaveLength(4);
-  await page.getByText("A network partition is active").waitFor();
+  await page.getByText(en("live.caption.partition")).waitFor();
   await page.keyboard.press("f");
   await expect.poll(async () => (await ensemble.status()).blocked).toEqual([]);
 
   // A fault from another terminal shows too.
   await ensemble.perform(`pause ${id}`);
-  await describes(page, id).toContain("paused");
-  await press(page, "Resume");
+  await describes(page, id).toMatch(anyOf(en("stage.flag.paused"), en("live.process.paused")));
+  await press(page, en("action.resume"));
   await expect.poll(() => server(id)).toMatchObject({ process: "running" });
 
   // The Znodes tab opens the page's own session, which only the list of sessions shows.
-  await openPanel(page, "Znodes");
+  await openPanel(page, en("inspector.tab.znodes"));
   await page.locator("[role=treeitem][title='/zookeeper']").waitFor();
   await page.evaluate(() => window.zablabLive.lab.select(null));
-  await openPanel(page, "Details");
-  const ownRow = page.getByRole("listitem").filter({ hasText: "this page" });
+  await openPanel(page, en("inspector.tab.details"));
+  const ownRow = page.getByRole("listitem").filter({ hasText: en("live.client.own") });
   await ownRow.waitFor();
-  expect(await page.getByRole("button", { name: /this page/ }).count()).toBe(0);
+  expect(await page.getByRole("button", { name: en("live.client.own") }).count()).toBe(0);
   await ownRow.getByRole("button").click();
   const [session] = (await ensemble.status()).sessions.items;
   await page.getByRole("definition").getByText(String(session?.id)).waitFor();
-  expect(await axeFindings(page, { within: "aside" })).toEqual([]);
-  await press(page, "Expire session");
+  await expectAccessible(page, { within: "aside" });
+  await press(page, en("action.real.expire"));
   await expect
     .poll(async () => (await ensemble.status()).sessions.items.map(({ id }) => id))
     .not.toContain(session?.id);
@@ -83,11 +96,11 @@ test("the page shows the real servers, and its faults reach their processes", as
   for (const key of ["Shift+F", "d"]) {
     await page.keyboard.press("Escape");
     await page.keyboard.press(key);
-    await page.getByText("This fault is available only in the simulator").waitFor();
+    await page.getByText(en("actions.notice.simulatorOnly")).waitFor();
   }
   expectError(/\/live\/action: 400$|status of 400 .*\/live\/action/);
   expect(await page.evaluate(() => window.zablabLive.lab.edits.act("wipe 1"))).toBe(false);
-  await page.getByRole("alert").getByText("This action is available only").waitFor();
+  await page.getByRole("alert").getByText(en("live.action.simulatorOnly")).waitFor();
 });
 
 test("the token stays in the tab, and the simulated run survives a visit to the live page", async ({
@@ -100,7 +113,7 @@ test("the token stays in the tab, and the simulated run survives a visit to the 
   const before = await state(page);
   await saved(page);
 
-  await page.getByRole("link", { name: "Real servers" }).click();
+  await page.getByRole("link", { name: en("header.real") }).click();
   await page.locator("[data-reason=noToken]").waitFor();
   expect(requests.filter((one) => one.includes("/live/"))).toEqual([]);
   await page.goto(url + route);
@@ -130,12 +143,15 @@ test("a static host plays a recorded failover, beside the command that starts re
 }) => {
   const { page } = await lab.open({ calm: true, greeted: true });
   await opened(page);
-  await page.getByRole("link", { name: "Real servers" }).click();
-  await page.getByRole("region", { name: "Recording, not live" }).waitFor();
-  await page.getByRole("region", { name: "Start your own" }).getByText("$ zablab up").waitFor();
+  await page.getByRole("link", { name: en("header.real") }).click();
+  await page.getByRole("region", { name: en("failover.title") }).waitFor();
+  await page
+    .getByRole("region", { name: en("failover.own") })
+    .getByText("$ zablab up")
+    .waitFor();
   await describes(page, 3).toContain("DOWN");
   await page.getByRole("slider").waitFor();
-  expect(await axeFindings(page)).toEqual([]);
+  await expectAccessible(page);
   await page.getByRole("slider").press("End");
   await describes(page, 2).toContain("LEADING, epoch 2");
 });
@@ -155,7 +171,7 @@ test("the page explains a stale token, and a stopped ensemble", async ({ lab }) 
   allowError(/\/assets\/.*: net::ERR_|net::ERR_.*\/assets\//);
   allowError(/Failed to fetch dynamically imported module|Unable to preload CSS/);
   await stop();
-  await page.getByRole("region", { name: "Connection lost" }).waitFor();
+  await page.getByRole("region", { name: en("live.banner.lost") }).waitFor();
   await page.getByRole("toolbar").locator("[data-action]").first().click();
-  await page.getByRole("alert").getByText("may not have taken effect").waitFor();
+  await page.getByRole("alert").getByText(en.like("live.action.unreachable")).waitFor();
 });

@@ -4,13 +4,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
-import { type Browser, firefox, type Page } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
 import { expect, onTestFinished } from "vitest";
 
 import { PATIENCE_MS, SIZES } from "./harness";
-import { reportPageError, watchBrowser, whileDiscarding } from "./page-errors";
-
-const FIREFOX = process.env["FIREFOX"] ?? "/usr/bin/firefox-esr";
+import { startFirefox } from "./launch";
+import { reportPageError, whileDiscarding } from "./page-errors";
 
 export type LocalFiles = {
   /** A temporary directory, which receives the downloads. */
@@ -20,25 +19,6 @@ export type LocalFiles = {
   /** Clicks a button, and returns the path of the downloaded file. */
   save: (page: Page, button: string) => Promise<string>;
 };
-
-/** Drives an ordinary Firefox over WebDriver BiDi. */
-async function startFirefox(downloadsPath: string): Promise<Browser> {
-  const browser = await firefox.launch({
-    channel: "moz-firefox",
-    executablePath: FIREFOX,
-    downloadsPath,
-    firefoxUserPrefs: {
-      // Automation turns off this default, which gives each local file an origin of its own.
-      "security.fileuri.strict_origin_policy": true,
-      "ui.prefersReducedMotion": 1,
-      // These save CPU time in short-lived pages.
-      "javascript.options.wasm_optimizingjit": false,
-      "dom.ipc.processPrelaunch.enabled": false,
-    },
-  });
-  onTestFinished(() => browser.close());
-  return watchBrowser(browser);
-}
 
 /** Playwright reports no downloads of blobs in Firefox, which renames a file when it is complete. */
 async function waitForNewFile(folder: string, old: string[]): Promise<string> {
@@ -59,6 +39,7 @@ export async function localFiles(using: Browser | "firefox"): Promise<LocalFiles
   const folder = await mkdtemp(join(tmpdir(), "zablab 文件 #"));
   onTestFinished(() => rm(folder, { recursive: true, force: true }));
   const browser = using === "firefox" ? await startFirefox(folder) : using;
+  if (using === "firefox") onTestFinished(() => browser.close());
 
   async function open(file: string, prepare?: () => void): Promise<Page> {
     const context = await browser.newContext({ viewport: SIZES.tablet, reducedMotion: "reduce" });

@@ -6,6 +6,7 @@ import { expect } from "vitest";
 import { test } from "./fixtures";
 import { axeFindings, SIZES } from "./harness";
 import { opened } from "./reader";
+import { en } from "./wording";
 
 test("on a phone, the keyboard reaches folded entries, and a row explains its repair", async ({
   lab,
@@ -21,13 +22,24 @@ test("on a phone, the keyboard reaches folded entries, and a row explains its re
     await lab.opener.openPlayed(script);
     while (lab.picture?.frame.syncs?.[0]?.why !== "snap.old" && (await lab.player.stepForward()));
   }, script);
-  await page.getByRole("tab", { name: "Logs" }).click();
-  const view = page.getByRole("region", { name: "The logs of all servers" });
-  await view.getByText("SNAP: S2's last zxid, 5:10, was too old for S3's").waitFor();
+  await page.getByRole("tab", { name: en("view.logs") }).click();
+  const view = page.getByRole("region", { name: en("logs.title") });
+  await view
+    .getByText(en("logs.why.snap.old", { learner: "S2", last: "5:10", leader: "S3" }))
+    .waitFor();
   await view.locator('[data-entry="3 5:500"]').focus();
   for (let count = 0; count < 6; count += 1) await page.keyboard.press("ArrowLeft");
   await view.locator('[data-entry="3 5:494"]:focus').waitFor();
-  await view.getByText("5:494 (0x5000001ee) on S3: committed and applied").waitFor();
+  await view
+    .getByText(
+      en("logs.entry", {
+        zxid: "5:494",
+        hex: "0x5000001ee",
+        server: "S3",
+        state: en("logs.state.applied"),
+      }),
+    )
+    .waitFor();
   await view.getByRole("button", { name: /^S2 FOLLOWING.*SNAP/ }).tap();
   expect(await page.evaluate(() => window.zablab.lab.selection)).toEqual({
     kind: "server",

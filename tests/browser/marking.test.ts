@@ -5,8 +5,18 @@ import { expect } from "vitest";
 import { encodePlaylist, type Playlist } from "../../www/src/teach/playlist/playlist-format";
 import { zipOf } from "../../www/tests/support/archives";
 import released from "../released/3e6f5fc/progress.json";
-import { test } from "./fixtures";
-import { axeFindings, picture, SIZES } from "./harness";
+import { test, walkthrough } from "./fixtures";
+import { expectAccessible, picture, SIZES } from "./harness";
+import { anyOf, en, inOrder } from "./wording";
+
+const VERDICT = anyOf(
+  en.like("drill.right"),
+  en.like("lesson.correct"),
+  en.like("exercise.right"),
+  en.like("drill.answer"),
+  en.like("exercise.wrong"),
+  en.like("assignment.weight", { count: /\d/ }),
+);
 
 const EXERCISE =
   'zablab script 2\ngiven servers 3\ngiven question "Who?"\ngiven answer leader\ngiven hide-future off\nstart all\n';
@@ -25,7 +35,7 @@ const DRAFT: Playlist = {
 test("withheld results appear only with the key, and a copied code is reported", async ({
   lab,
 }) => {
-  const { page } = await lab.open({ calm: true, route: "#/learn/mark" });
+  const { page } = await lab.open({ hurried: true, calm: true, route: "#/learn/mark" });
   const click = (name: string) => page.getByRole("button", { name }).click();
   const DRAFT_KEY = "zablab.playlist.draft.a";
   await page.evaluate(({ name, code }) => localStorage.setItem(name, code), {
@@ -33,9 +43,12 @@ test("withheld results appear only with the key, and a copied code is reported",
     code: encodePlaylist(DRAFT),
   });
   await page.goto(`${lab.url}#/learn/teach/edit/a`);
-  await page.getByRole("button", { name: "Edit", exact: true }).first().click();
-  await page.getByLabel("Points in an assignment").fill("2.5");
-  await page.getByLabel("Withhold").check();
+  await page
+    .getByRole("button", { name: en("header.edit"), exact: true })
+    .first()
+    .click();
+  await page.getByLabel(en("assignment.points")).fill("2.5");
+  await page.getByLabel(en("assignment.withhold")).check();
   const key = await page.locator("[data-key]").innerText();
   await picture(page, "marking/editor");
   const link = `${lab.url}#/assignment/${await page.evaluate((name) => localStorage.getItem(name), DRAFT_KEY)}`;
@@ -43,17 +56,17 @@ test("withheld results appear only with the key, and a copied code is reported",
   await page.evaluate(() => localStorage.clear());
 
   await page.goto(link);
-  await page.getByLabel("Student id").fill("007");
-  await page.getByLabel("Name").fill("Ada");
+  await page.getByLabel(en("assignment.id")).fill("007");
+  await page.getByLabel(en("assignment.name")).fill("Ada");
   await page.keyboard.press("Enter");
   async function expectNoVerdict(name: string): Promise<void> {
     await page
       .locator("[data-result]", {
-        hasText: /Answer recorded|questions answered/,
+        hasText: anyOf(en.like("assignment.given"), en.like("assignment.progress")),
       })
       .waitFor();
     await picture(page, `marking/${name}`);
-    expect(await page.locator("main").innerText()).not.toMatch(/Correct|answer is|\d point/);
+    expect(await page.locator("main").innerText()).not.toMatch(VERDICT);
     expect(await page.locator("[role=slider], [data-feedback], [data-deciding]").count()).toBe(0);
   }
   await page.locator("[data-answer=dropped]").click();
@@ -61,9 +74,9 @@ test("withheld results appear only with the key, and a copied code is reported",
   await expectNoVerdict("problem");
   await page.reload();
   await page.locator("[data-mode=question] [data-answer=kept][aria-pressed=true]").waitFor();
-  await click("Next item");
+  await click(en("playlist.next"));
   for (let situation = 1; situation <= 4; situation += 1) {
-    await page.getByText(`Situation ${situation} of 5`).waitFor();
+    await page.getByText(en("assignment.situation", { at: situation, all: 5 })).waitFor();
     const choices = () =>
       page.locator("[data-choice] b").evaluateAll((all) => all.map((one) => one.innerHTML));
     const before = await choices();
@@ -73,25 +86,25 @@ test("withheld results appear only with the key, and a copied code is reported",
     expect(await choices()).toEqual(before);
     await page.keyboard.press("Enter");
   }
-  await page.getByRole("button", { name: "Back", exact: true }).click();
+  await page.getByRole("button", { name: en("lesson.back"), exact: true }).click();
   await page.locator("[data-choice=wait][aria-pressed=true]").waitFor();
-  await click("Next item");
+  await click(en("playlist.next"));
   await page.locator("[data-answer=takes-over]").click();
   await expectNoVerdict("lesson");
-  await click("Next item");
+  await click(en("playlist.next"));
   await page.locator("form").getByRole("button", { name: "S1" }).click();
-  await click("No leader");
-  await page.getByText("Answer recorded: No leader").waitFor();
+  await click(en("exercise.noLeader"));
+  await page.getByText(en("assignment.given", { given: en("exercise.noLeader") })).waitFor();
   await expectNoVerdict("exercise");
-  await click("Next item");
-  await page.getByLabel("Your written answer").fill("<b>Both</b> have more than half.");
-  await click("Finish");
-  const code = await page.getByLabel("Your hand-in code").inputValue();
+  await click(en("playlist.next"));
+  await page.getByLabel(en.like("assignment.text")).fill("<b>Both</b> have more than half.");
+  await click(en("assignment.finish"));
+  const code = await page.getByLabel(en("assignment.code")).inputValue();
   expect(await page.locator("[data-total]").count()).toBe(0);
   await picture(page, "marking/hand-in");
 
   await page.goto(`${lab.url}#/learn/mark`);
-  await page.getByLabel("Student codes").fill(link);
+  await page.getByLabel(en("mark.codes")).fill(link);
   const zip = await zipOf({
     "Ada/code.txt": code,
     "Bob/007-code.txt": code,
@@ -101,50 +114,54 @@ test("withheld results appear only with the key, and a copied code is reported",
   await page
     .locator("main input[type=file]")
     .setInputFiles({ name: "class.zip", mimeType: "application/zip", buffer });
-  await page.getByRole("row", { name: /Bob.*Another row's code/ }).waitFor();
-  await page.getByRole("row", { name: /Eve.*No code/ }).waitFor();
-  await page.getByLabel("Results key").fill("guess");
-  await click("Show results");
-  await page.getByText("This is not the results key").waitFor();
-  await page.getByLabel("Results key").fill(key);
-  await click("Show results");
+  await page.getByRole("row", { name: inOrder("Bob", en("rows.copied")) }).waitFor();
+  await page.getByRole("row", { name: inOrder("Eve", en("rows.none")) }).waitFor();
+  await page.getByLabel(en("assignment.key")).fill("guess");
+  await click(en("assignment.key.enter"));
+  await page.getByText(en("assignment.key.wrong")).waitFor();
+  await page.getByLabel(en("assignment.key")).fill(key);
+  await click(en("assignment.key.enter"));
   await page.getByRole("heading", { name: DRAFT.title }).waitFor();
-  await page.getByText("1 question unanswered").waitFor();
-  await page.getByText("0 of 1 marked").click();
-  await page.getByLabel("Points for 007").fill("3");
+  await page.getByText(en("mark.open", { count: 1 })).waitFor();
+  await page.getByText(en("mark.written", { done: 0, all: 1 })).click();
+  await page.getByLabel(en.like("mark.written.points", { student: /007.*/ })).fill("3");
   await page.keyboard.press("Enter");
-  await page.getByText("1 of 1 marked").waitFor();
+  await page.getByText(en("mark.written", { done: 1, all: 1 })).waitFor();
   expect(await page.locator("input:focus").inputValue()).toBe("3");
 
   // A refused number does not stay in the field, where it would seem to count.
-  await page.getByLabel("Points for 007").fill("99");
+  await page.getByLabel(en.like("mark.written.points", { student: /007.*/ })).fill("99");
   await page.keyboard.press("Enter");
-  await expect.poll(() => page.getByLabel("Points for 007").inputValue()).toBe("3");
-  expect(await axeFindings(page)).toEqual([]);
+  await expect
+    .poll(() => page.getByLabel(en.like("mark.written.points", { student: /007.*/ })).inputValue())
+    .toBe("3");
+  await expectAccessible(page);
   await picture(page, "marking/marks");
   await page.reload();
-  await page.getByText("1 of 1 marked").waitFor();
+  await page.getByText(en("mark.written", { done: 1, all: 1 })).waitFor();
   const total = parseFloat(await page.getByText(/\/9\.5$/).innerText());
 
-  const [saved] = await Promise.all([page.waitForEvent("download"), click("Save the marking")]);
+  const [saved] = await Promise.all([page.waitForEvent("download"), click(en("mark.file.save"))]);
   const second = await lab.open({ calm: true, route: "#/learn/mark" });
   await second.page.locator("main input[type=file]").setInputFiles(await saved.path());
   await second.page.getByText(`${total}/9.5`).waitFor();
   await second.close();
 
   await page.goto(link);
-  await click("Hand in");
-  await page.getByLabel("Results key").fill(key);
-  await click("Show results");
-  await page.getByText(`Total: ${Number((total - 3).toFixed(2))} of 5.5`).waitFor();
-  await click("1 done");
+  await click(en("assignment.handIn"));
+  await page.getByLabel(en("assignment.key")).fill(key);
+  await click(en("assignment.key.enter"));
+  await page
+    .getByText(en("assignment.total", { points: Number((total - 3).toFixed(2)), of: 5.5 }))
+    .waitFor();
+  await click(`1 ${en("assignment.answered")}`);
   await page.locator("[data-mode=finished]").waitFor();
   await picture(page, "marking/released");
 });
 
-// In CI, single-file-class.test.ts assigns and marks a ready homework.
-test("a ready homework is assigned, answered and marked at 1024 × 768", async ({ lab }) => {
+walkthrough("a ready homework is assigned, answered and marked at 1024 × 768", async ({ lab }) => {
   const { page } = await lab.open({
+    hurried: true,
     calm: true,
     size: SIZES.tablet,
     route: "#/lecture/ready/zab",
@@ -158,20 +175,30 @@ test("a ready homework is assigned, answered and marked at 1024 × 768", async (
     await picture(page, `homework/${name}`);
     expect.soft(isInView, name).toBe(true);
   }
-  await page.getByRole("button", { name: /^Item \d/ }).click();
+  await page.getByRole("button", { name: en.like("lecture.items", { place: /\d+\/\d+/ }) }).click();
   await expectInView(page.getByRole("menuitemradio").last(), "menu");
 
   await page.goto(`${lab.url}#/learn/teach`);
-  await button("Assign the homework").first().click();
-  await page.getByText("8 items · about 29 minutes · 9 points").waitFor();
-  await expectInView(button("Save as an HTML file"), "assign");
-  await button("Back up as text").click();
-  const link = await page.getByRole("link", { name: "Preview" }).getAttribute("href");
+  await button(en("ready.assign")).first().click();
+  await page
+    .getByText(
+      [
+        en("playlist.count", { count: 8 }),
+        en("assignment.length", { count: 29 }),
+        en("assignment.weight", { count: 9 }),
+      ].join(" · "),
+    )
+    .waitFor();
+  await expectInView(button(en("share.html")), "assign");
+  await button(en("share.text")).click();
+  const link = await page.getByRole("link", { name: en("playlist.preview") }).getAttribute("href");
   await page.keyboard.press("Escape");
-  await page.getByRole("link", { name: "Homework: How Zab works" }).waitFor();
+  await page
+    .getByRole("link", { name: en("ready.homework.title", { title: en("path.zab") }) })
+    .waitFor();
 
   await page.goto(link ?? "");
-  await page.getByLabel("Student id").fill("s1");
+  await page.getByLabel(en("assignment.id")).fill("s1");
   await page.keyboard.press("Enter");
   await page.locator("[data-answer=no]").waitFor();
   await page.locator("svg text", { hasText: "/mas" }).nth(2).waitFor();
@@ -180,43 +207,53 @@ test("a ready homework is assigned, answered and marked at 1024 × 768", async (
   await button("7").click();
   await expectInView(page.locator("[data-choice]").last(), "choices");
   await page.locator("[data-choice]").first().click();
-  await page.getByText("1 of 5 questions answered").waitFor();
-  await expectInView(button("Next item"), "drill");
-  await button("Next item").click();
-  const written = page.getByLabel("Your written answer");
+  await page.getByText(en("assignment.progress", { done: 1, all: 5 })).waitFor();
+  await expectInView(button(en("playlist.next")), "drill");
+  await button(en("playlist.next")).click();
+  const written = page.getByLabel(en.like("assignment.text"));
   await written.fill("The COMMIT is lost.".padEnd(1999, "."));
-  await page.getByText("1 character left").waitFor();
+  await page.getByText(en("assignment.left", { count: 1 })).waitFor();
   await page.keyboard.insertText("abc");
-  await page.getByRole("alert").getByText("would have 2,002 characters").waitFor();
+  await page
+    .getByRole("alert")
+    .getByText(en.like("paste.overflow", { length: 2002 }))
+    .waitFor();
   await page.keyboard.type("de");
-  await page.getByRole("alert").getByText("would have 2,001 characters").waitFor();
+  await page
+    .getByRole("alert")
+    .getByText(en.like("paste.overflow", { length: 2001 }))
+    .waitFor();
   expect((await written.inputValue()).slice(-2)).toBe(".d");
-  await button("Finish").click();
+  await button(en("assignment.finish")).click();
   await page.getByText("Can the leader's side commit?").waitFor();
   await picture(page, "homework/summary");
-  const code = await page.getByLabel("Your hand-in code").inputValue();
+  const code = await page.getByLabel(en("assignment.code")).inputValue();
 
   await page.goto(`${lab.url}#/learn/mark`);
   await page
-    .getByLabel("Student codes")
+    .getByLabel(en("mark.codes"))
     .fill(`Student id,Name,Submission\ns1,Ana,${code}\ns2,Cara,${code}\ns3,Dev,`);
-  await page.getByText(/Check by hand: s1.*s2 Cara/).waitFor();
-  await page.getByText("0 of 1 marked").click();
+  await page.getByText(en.like("mark.check.names", { names: /s1.*s2 Cara/ })).waitFor();
+  await page.getByText(en("mark.written", { done: 0, all: 1 })).click();
   await page.getByText("Describe a run in which").waitFor();
   await page.getByText("A full answer names").waitFor();
   await page.getByRole("rowheader", { name: "s3" }).scrollIntoViewIfNeeded();
-  await expectInView(page.getByRole("cell", { name: "To be marked", exact: true }), "marks");
+  await expectInView(page.getByRole("cell", { name: en("mark.pending"), exact: true }), "marks");
 
-  await button("Change the mark of s2 Cara").click();
-  await page.getByLabel("Counts for").selectOption({ label: "s3 Dev" });
-  await page.getByLabel("Total (leave empty").fill("4.5");
-  expect(await axeFindings(page, { within: "dialog" })).toEqual([]);
+  await button(en("mark.edit.student", { student: "s2 Cara" })).click();
+  await page.getByLabel(en("mark.edit.owner")).selectOption({ label: "s3 Dev" });
+  await page.getByLabel(en("mark.edit.total")).fill("4.5");
+  await expectAccessible(page, { within: "dialog" });
   await picture(page, "homework/change");
   await page.keyboard.press("Enter");
-  await page.getByText("was reassigned to s3 Dev").waitFor();
+  await page.getByText(en.like("mark.movedTo", { student: "s3 Dev" })).waitFor();
   await page.reload();
-  await page.getByRole("row", { name: /^s2 Cara 4.5\/9.*set by hand/ }).waitFor();
-  await page.getByRole("row", { name: /^s3 Dev [\d.]+\/9.*assigned to this student/ }).waitFor();
+  await page
+    .getByRole("row", { name: inOrder(/^s2 Cara 4.5\/9/, en.family("mark.overridden")) })
+    .waitFor();
+  await page
+    .getByRole("row", { name: inOrder(/^s3 Dev [\d.]+\/9/, en.like("mark.movedHere")) })
+    .waitFor();
 });
 
 test("a released answer code is read at its released route", async ({ lab }) => {
@@ -224,10 +261,14 @@ test("a released answer code is read at its released route", async ({ lab }) => 
     calm: true,
     route: "#/learn/answers",
   });
-  await page.getByLabel("Student codes").fill(`${released.code}\n${released.code.slice(0, -3)}`);
-  await page.getByText("1 of 1 chose: “new”, the write is committed").waitFor();
-  await page.getByRole("row", { name: /line 2.*Damaged code/ }).waitFor();
+  await page.getByLabel(en("mark.codes")).fill(`${released.code}\n${released.code.slice(0, -3)}`);
+  await page
+    .getByText(en("mark.mistake", { count: 1, of: 1, choice: "“new”, the write is committed" }))
+    .waitFor();
+  await page
+    .getByRole("row", { name: inOrder(en("rows.line", { line: 2 }), en("rows.damaged")) })
+    .waitFor();
   const [name, , ...scores] = await page.locator("[data-progress] tbody tr > *").allInnerTexts();
   expect([name, ...scores]).toEqual(["李明", "4/8", "2/4", "1/2", "1/2", "–"]);
-  expect(await axeFindings(page)).toEqual([]);
+  await expectAccessible(page);
 });

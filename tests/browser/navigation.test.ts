@@ -2,54 +2,58 @@
 import { expect } from "vitest";
 
 import { test } from "./fixtures";
-import { axeFindings, SIZES } from "./harness";
+import { expectAccessible, SIZES } from "./harness";
+import { en, startingWith, zh } from "./wording";
 
 test("every page has the same header, which marks its section", async ({ lab }) => {
   const { page, requests } = await lab.open({ calm: true, route: "#/learn" });
-  await page.locator("[data-continue]").getByText("Start").waitFor();
+  await page.locator("[data-continue]").getByText(en("course.start")).waitFor();
   expect(requests.filter((url) => /worker|wasm/.test(url))).toEqual([]);
-  const menu = page.getByRole("navigation", { name: "Main menu" });
+  const menu = page.getByRole("navigation", { name: en("header.menu") });
   for (const [route, section] of [
-    ["learn/scenarios", "Scenarios"],
-    ["learn/review/recovery", "Course"],
-    ["live", "Real servers"],
-    ["challenge/half-quorum", "Course"],
+    ["learn/scenarios", en("header.scenarios")],
+    ["learn/review/recovery", en("header.course")],
+    ["live", en("header.real")],
+    ["challenge/half-quorum", en("header.course")],
     ["learn/answers", undefined],
-    ["pieces", "Manual"],
-    ["learn/glossary", "Manual"],
+    ["pieces", en("header.manual")],
+    ["learn/glossary", en("header.manual")],
   ]) {
     await page.evaluate((route) => (window.location.hash = `#/${route}`), route);
     await expect
       .poll(() => menu.locator("[aria-current]").allInnerTexts())
       .toEqual(section ? [section] : []);
     expect(await menu.getByRole("link").allInnerTexts()).toEqual([
-      "Course",
-      "Scenarios",
-      "Free play",
-      "Real servers",
-      "Manual",
+      en("header.course"),
+      en("header.scenarios"),
+      en("header.lab"),
+      en("header.real"),
+      en("header.manual"),
     ]);
   }
-  await page.getByRole("link", { name: "Teach", exact: true }).waitFor();
+  await page.getByRole("link", { name: en("header.teach"), exact: true }).waitFor();
   await page.keyboard.press("/");
   await page.keyboard.type("marking\n");
   await page.locator("main li a[href='#/learn/mark']").waitFor();
   await page.getByRole("link", { name: "中文" }).click();
-  await page.getByRole("navigation", { name: "主菜单" }).getByText("手册").waitFor();
+  await page
+    .getByRole("navigation", { name: zh("header.menu") })
+    .getByText(zh("header.manual"))
+    .waitFor();
 });
 
 test("the way back to a lesson survives further detours and a reload", async ({ lab }) => {
   const route = "#/lesson/write-path/slow-follower";
-  const { page } = await lab.open({ calm: true, route, size: SIZES.phone });
+  const { page } = await lab.open({ hurried: true, calm: true, route, size: SIZES.phone });
   const choose = async (menu: RegExp, name: string): Promise<void> => {
     await page.getByRole("button", { name: menu }).click();
     await page.getByRole("menuitem", { name, exact: true }).click();
   };
-  const back = page.getByRole("link", { name: "Back to the lesson" });
+  const back = page.getByRole("link", { name: en("header.back.lesson") });
   await page.locator("[data-part]:not([data-seeking])").waitFor();
-  await choose(/^Steps/, "Look closer");
+  await choose(en.like("lesson.steps"), en("story.lookCloser"));
   await back.waitFor();
-  await choose(/^Main menu/, "Manual");
+  await choose(startingWith(en("header.menu")), en("header.manual"));
   await page.locator("article h1").waitFor();
   await page.reload();
   await back.click();
@@ -63,12 +67,12 @@ test("the way back to a lesson survives further detours and a reload", async ({ 
   await answer.click();
   await page.locator("[data-mode=reading]").waitFor();
   await page.evaluate(() => (window.location.hash = "#/lesson/write-path/end"));
-  await page.getByRole("link", { name: "Next lesson" }).click();
+  await page.getByRole("link", { name: en("next.lesson") }).click();
   await page.locator("[data-part=four]").waitFor();
   expect(await back.count()).toBe(0);
-  await choose(/^Main menu/, "Course");
+  await choose(startingWith(en("header.menu")), en("header.course"));
   await page.locator("[data-course-item=write-path][aria-current]").waitFor();
-  expect(await axeFindings(page)).toEqual([]);
+  await expectAccessible(page);
 });
 
 const EXITS = ["#/lesson/write-path/end", "#/learn"];
@@ -94,7 +98,7 @@ test.for(EXITS)("an answer counts if %s opens before the simulator", async (next
   await page.waitForFunction(() => localStorage.getItem("zablab.results")?.includes("write-path"));
   if (isMap) await page.locator("[data-continue][href^='#/lesson/write-path']").waitFor();
   await page.evaluate(() => (window.location.hash = "#/lesson/write-path/end"));
-  await page.getByRole("link", { name: "Next lesson" }).waitFor();
+  await page.getByRole("link", { name: en("next.lesson") }).waitFor();
 });
 
 test("a linked lesson plays its first step before the simulator has loaded", async ({ lab }) => {

@@ -13,6 +13,7 @@ import { DIST, serveLab, waitFor } from "./harness";
 import { allowError, expectError } from "./page-errors";
 import { opened } from "./reader";
 import { serve } from "./server";
+import { en, zh } from "./wording";
 
 const PATH = "/courses/zab/";
 
@@ -97,14 +98,14 @@ test("the page works offline after one visit, and updates atomically", async ({ 
       .evaluate((image: HTMLImageElement) => image.decode());
     await reader.close();
     // First a part that has not been loaded yet, then the whole page.
-    await page.getByRole("button", { name: "Share" }).click();
+    await page.getByRole("button", { name: en("header.share") }).click();
     await page.locator("dialog[open]").waitFor();
     await page.close();
     const offline = await visit(context, `${lab.url}?lang=zh-CN`);
-    await offline.getByRole("button", { name: "分享" }).click();
+    await offline.getByRole("button", { name: zh("header.share") }).click();
     const [picture] = await Promise.all([
       offline.waitForEvent("download"),
-      offline.getByRole("button", { name: "PNG" }).click(),
+      offline.getByRole("button", { name: zh("share.png") }).click(),
     ]);
     expect(picture.suggestedFilename()).toBe("servers.png");
 

@@ -7,12 +7,14 @@ import { expect, onTestFinished } from "vitest";
 
 import { zipOf } from "../../www/tests/support/archives";
 import { missingBuiltIns } from "../../www/tests/support/missing-built-ins";
+import { thinned } from "../../www/tests/support/part";
 import { REQUIREMENT } from "../../www/tools/browsers/supported";
 import { prepare, SERVING } from "./core";
-import { test } from "./fixtures";
+import { test, walkthrough } from "./fixtures";
 import { DIST, type Language } from "./harness";
 import { expectError } from "./page-errors";
 import { click, download, opened } from "./reader";
+import { en, inOrder } from "./wording";
 
 const SINGLE_FILE = pathToFileURL(join(DIST, "zablab.html")).href;
 
@@ -51,7 +53,7 @@ test("the lab works with only the built-ins of the oldest supported browsers", a
   expect(await page.evaluate(hasToSorted)).toBe(false);
   expect(await page.workers()[0]?.evaluate(hasToSorted)).toBe(false);
 
-  await click(page, "Faults");
+  await click(page, en("actions.faults"));
   await page.getByRole("menu").press("Escape");
   await page.getByRole("menu").waitFor({ state: "detached" });
 
@@ -62,49 +64,63 @@ test("the lab works with only the built-ins of the oldest supported browsers", a
   await page.locator("body > [role=tooltip]").waitFor();
   await page.locator("[data-host=s1]").click();
   await page.locator("body > [role=tooltip]").waitFor({ state: "detached" });
-  await click(page, "Inspect");
-  for (const name of ["Details", "Events", "Logs", "Data", "Space-time"])
+  await click(page, en("header.inspect"));
+  for (const name of [
+    en("inspector.tab.details"),
+    en("inspector.tab.events"),
+    en("view.logs"),
+    en("view.data"),
+    en("view.diagram"),
+  ])
     await page.getByRole("tab", { name, exact: true }).click();
-  await page.getByText("Compare", { exact: true }).waitFor();
+  await page.getByText(en("diagram.mode.compare"), { exact: true }).waitFor();
 
-  await click(page, "Share");
-  await download(page, "Run (.zlab)");
+  await click(page, en("header.share"));
+  await download(page, en("share.run"));
   await page.getByRole("dialog").press("Escape");
 
-  await click(page, "Edit");
-  await page.getByRole("tab", { name: "Script" }).click();
-  const script = page.getByRole("textbox", { name: "Script" });
+  await click(page, en("header.edit"));
+  await page.getByRole("tab", { name: en("editor.script") }).click();
+  const script = page.getByRole("textbox", { name: en("editor.script") });
   await script.press("Control+End");
   await page.keyboard.type("\ncras");
   await page.locator(".cm-tooltip-autocomplete").getByText("crash").first().waitFor();
 });
 
-test("so do a lesson, the search, a lecture, marking and the log reader", async ({ lab }) => {
-  const { page } = await lab.open({
-    route: "#/lesson/leader-election/latecomer",
-    calm: true,
-    prepare: imitateOldestBrowsers,
-  });
-  await page.locator(".lesson:not([data-seeking]) [data-answer=takes-over]").click();
-  await page.getByText("Not quite").waitFor();
+walkthrough(
+  "so do a lesson, the search, a lecture, marking and the log reader",
+  async ({ lab }) => {
+    const { page } = await lab.open({
+      hurried: true,
+      route: "#/lesson/leader-election/latecomer",
+      calm: true,
+      prepare: imitateOldestBrowsers,
+    });
+    await page.locator(".lesson:not([data-seeking]) [data-answer=takes-over]").click();
+    await page.getByText(en.like("lesson.wrong")).waitFor();
 
-  await page.goto(`${lab.url}#/learn/search?q=选举投票比较`);
-  await page.getByRole("list", { name: "Search results" }).getByRole("link").first().waitFor();
+    await page.goto(`${lab.url}#/learn/search?q=选举投票比较`);
+    await page
+      .getByRole("list", { name: en("search.results") })
+      .getByRole("link")
+      .first()
+      .waitFor();
 
-  await page.goto(`${lab.url}#/learn/teach/notes/zab`);
-  await page.locator(".sheet-steps").first().waitFor();
+    await page.goto(`${lab.url}#/learn/teach/notes/zab`);
+    await page.locator(".sheet-steps").first().waitFor();
 
-  await page.goto(`${lab.url}#/learn/mark`);
-  const zip = await zipOf({ "Eve/code.txt": "I forgot my code. ".repeat(20) });
-  const buffer = Buffer.from(await zip.arrayBuffer());
-  const file = { name: "class.zip", mimeType: "application/zip", buffer };
-  await page.locator("main input[type=file]").setInputFiles(file);
-  await page.getByRole("row", { name: /Eve.*No code/ }).waitFor();
+    await page.goto(`${lab.url}#/learn/mark`);
+    const zip = await zipOf({ "Eve/code.txt": "I forgot my code. ".repeat(20) });
+    const buffer = Buffer.from(await zip.arrayBuffer());
+    const file = { name: "class.zip", mimeType: "application/zip", buffer };
+    await page.locator("main input[type=file]").setInputFiles(file);
+    await page.getByRole("row", { name: inOrder("Eve", en("rows.none")) }).waitFor();
 
-  await page.goto(`${lab.url}#/real/logs`);
-  await click(page, "Try an example");
-  await page.locator(".reader-incidents").waitFor();
-});
+    await page.goto(`${lab.url}#/real/logs`);
+    await click(page, en("reader.example"));
+    await page.locator(".reader-incidents").waitFor();
+  },
+);
 
 type Case = { name: string; script: string; locale: Language; query?: string; expected: Language };
 
@@ -137,17 +153,20 @@ const TOO_OLD: Case[] = [
   },
 ];
 
-test.for(TOO_OLD)("$name gets the list of browsers", async (old, { browser, lab }) => {
-  const context = await browser.newContext({ locale: old.locale, serviceWorkers: "block" });
-  onTestFinished(() => context.close());
-  await context.addInitScript(old.script);
-  const page = await context.newPage();
-  for (const url of [lab.url, SINGLE_FILE]) {
-    await page.goto(`${url}${old.query ?? ""}#/lab`);
-    await page.getByRole("alert").getByText(REQUIREMENT[old.expected]).waitFor();
-    expect(await page.locator("body > *").count()).toBe(1);
-  }
-});
+test.for(thinned(TOO_OLD, TOO_OLD.length))(
+  "$name gets the list of browsers",
+  async (old, { browser, lab }) => {
+    const context = await browser.newContext({ locale: old.locale, serviceWorkers: "block" });
+    onTestFinished(() => context.close());
+    await context.addInitScript(old.script);
+    const page = await context.newPage();
+    for (const url of [lab.url, SINGLE_FILE]) {
+      await page.goto(`${url}${old.query ?? ""}#/lab`);
+      await page.getByRole("alert").getByText(REQUIREMENT[old.expected]).waitFor();
+      expect(await page.locator("body > *").count()).toBe(1);
+    }
+  },
+);
 
 test("an intact file that the browser cannot unpack is not called damaged", async ({ browser }) => {
   expectError(/stream is not a function/);

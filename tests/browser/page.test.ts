@@ -6,6 +6,7 @@ import { test } from "./fixtures";
 import { serveLab, waitFor } from "./harness";
 import { expectError } from "./page-errors";
 import { opened } from "./reader";
+import { en } from "./wording";
 
 test("a failed download offers a retry, also without the APIs that Safari 16 lacks", async ({
   browser,
@@ -24,20 +25,27 @@ test("a failed download offers a retry, also without the APIs that Safari 16 lac
       });
     },
   });
-  await page.getByRole("alert").getByText("There is no scenario “nothing-9”").waitFor();
+  await page
+    .getByRole("alert")
+    .getByText(en("scenario.unknown", { id: "nothing-9" }))
+    .waitFor();
   await opened(page);
-  await page.getByRole("button", { name: "Settings" }).click();
-  await page.getByRole("button", { name: "Dark" }).click();
+  await page.getByRole("button", { name: en("settings.title") }).click();
+  await page.getByRole("button", { name: en("theme.dark") }).click();
   await page.keyboard.press("Escape");
 
   expectError(/DataView/);
   await page.route(/DataView-.*\.js$/, (route) => route.abort(), { times: 1 });
-  await page.getByRole("tab", { name: "Data" }).click();
-  await page.getByRole("alert").getByText("Cannot load this part").waitFor();
+  await page.getByRole("tab", { name: en("view.data") }).click();
+  await page.getByRole("alert").getByText(en("lazy.failed")).waitFor();
   const loaded = page.waitForResponse(/DataView-.*\.js$/);
-  await page.getByRole("button", { name: "Retry" }).click();
+  await page.getByRole("button", { name: en("lazy.retry") }).click();
   await loaded;
-  await page.getByRole("tabpanel", { name: "Data" }).getByRole("button").first().waitFor();
+  await page
+    .getByRole("tabpanel", { name: en("view.data") })
+    .getByRole("button")
+    .first()
+    .waitFor();
 
   expect(requests.filter((url) => !url.startsWith(lab.url))).toEqual([]);
 });

@@ -2,27 +2,32 @@
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
+import { thinned } from "../../www/tests/support/part";
 import { fastForward } from "./clock";
 import { holds } from "./core";
-import { test } from "./fixtures";
-import { axeFindings, SIZES } from "./harness";
+import { test, walkthrough } from "./fixtures";
+import { expectAccessible, SIZES } from "./harness";
 import { button, opened, skim } from "./reader";
+import { en } from "./wording";
 
 const DUEL_ACTIONS_MAX = 14;
 
-type Phase = "Prepare" | "Accept";
+type Phase = "prepare" | "accept";
 
 const phaseButton = (page: Page, proposer: string, phase: Phase): Locator =>
-  button(page.getByRole("group", { name: `Phases of ${proposer}` }), phase);
+  button(
+    page.getByRole("group", { name: en("actions.phases", { name: proposer }) }),
+    en(`action.${phase}`),
+  );
 
 const rest = (page: Page): Promise<void> => fastForward(page, () => window.zablab.lab.resting);
 
 async function send(page: Page, phase: Phase): Promise<void> {
-  await button(page, `Send ${phase}`).click();
+  await button(page, en(`actions.form.${phase}.send`)).click();
   await page.getByRole("dialog").waitFor({ state: "detached" });
 }
 
-test.for(["desktop", "phone"] as const)(
+test.for(thinned(["desktop", "phone"] as const, 2))(
   "on a %s, a duel takes at most 14 actions",
   async (size, { lab }) => {
     const { page } = await lab.open({ route: "#/lab", size: SIZES[size] });
@@ -39,21 +44,24 @@ test.for(["desktop", "phone"] as const)(
       await send(page, phase);
     };
 
-    if (size === "phone") await page.getByRole("button", { name: /Free play/ }).click();
+    if (size === "phone")
+      await page
+        .getByRole("button", { name: en("scenario.label", { title: en("title.freePlay") }) })
+        .click();
     await page
-      .getByRole(size === "phone" ? "menuitem" : "button", { name: "Paxos by hand" })
+      .getByRole(size === "phone" ? "menuitem" : "button", { name: en("example.paxos") })
       .click();
-    await page.getByText("select a proposer, and choose Prepare").waitFor();
+    await page.getByText(en("suggestion.prepare")).waitFor();
     await holds(page, "promised(A1) == none");
-    expect(await axeFindings(page)).toEqual([]);
+    await expectAccessible(page);
 
     // Nobody waits for playback between the phases.
-    await run("P1", "Prepare");
-    await run("P2", "Prepare");
-    await run("P1", "Accept");
-    await run("P1", "Prepare");
-    await run("P2", "Accept");
-    await run("P1", "Accept");
+    await run("P1", "prepare");
+    await run("P2", "prepare");
+    await run("P1", "accept");
+    await run("P1", "prepare");
+    await run("P2", "accept");
+    await run("P1", "accept");
     await skim(page);
     await rest(page);
 
@@ -64,39 +72,45 @@ test.for(["desktop", "phone"] as const)(
   },
 );
 
-test("a problem's numbers, values and acceptors go into the forms", async ({ lab }) => {
+walkthrough("a problem's numbers, values and acceptors go into the forms", async ({ lab }) => {
   const { page } = await lab.open({ calm: true, route: "#/lab" });
-  await button(page, "Paxos by hand").click();
-  const number = page.getByLabel("Proposal number");
+  await button(page, en("example.paxos")).click();
+  const number = page.getByLabel(en("actions.form.proposalNumber"));
   const expectRefusal = async (text: string, reason: string): Promise<void> => {
     await number.fill(text);
-    await button(page, "Send Prepare").click();
+    await button(page, en("actions.form.prepare.send")).click();
     await page.getByRole("alert").getByText(reason).waitFor();
   };
 
-  await phaseButton(page, "P1", "Prepare").click();
-  await expectRefusal("0", "whole number from 1");
-  await expectRefusal("3.2", "For P1, enter 3 or 3.1");
-  expect(await axeFindings(page)).toEqual([]);
+  await phaseButton(page, "P1", "prepare").click();
+  await expectRefusal("0", en("actions.form.error.number"));
+  await expectRefusal(
+    "3.2",
+    en("actions.form.error.numberOwner", { name: "P1", round: 3, own: "3.1" }),
+  );
+  await expectAccessible(page);
   await number.fill("3.1");
-  await page.getByLabel("Value").fill("X");
+  await page.getByLabel(en("actions.form.value")).fill("X");
   await page.getByRole("checkbox", { name: "A3" }).uncheck();
-  await send(page, "Prepare");
+  await send(page, "prepare");
 
-  await phaseButton(page, "P1", "Accept").click();
+  await phaseButton(page, "P1", "accept").click();
   await page.getByRole("checkbox", { name: "A1" }).uncheck();
-  await send(page, "Accept");
+  await send(page, "accept");
 
-  await phaseButton(page, "P1", "Prepare").click();
+  await phaseButton(page, "P1", "prepare").click();
   await holds(page, 'accepted(A1) == none and accepted(A2) == (3,"X") and promised(A3) == none');
-  await expectRefusal("2", "P1 has already used 3");
+  await expectRefusal("2", en("actions.form.error.numberUsed", { name: "P1", used: 3 }));
   await page.keyboard.press("Escape");
 
-  await phaseButton(page, "P2", "Prepare").click();
+  await phaseButton(page, "P2", "prepare").click();
   await number.fill("10");
-  await send(page, "Prepare");
-  await phaseButton(page, "P2", "Accept").click();
-  await page.getByRole("dialog").getByText("under number 10·P2").waitFor();
-  await send(page, "Accept");
+  await send(page, "prepare");
+  await phaseButton(page, "P2", "accept").click();
+  await page
+    .getByRole("dialog")
+    .getByText(en.like("actions.form.accept.note", { ballot: "10·P2" }))
+    .waitFor();
+  await send(page, "accept");
   await holds(page, 'chosen() == "X"');
 });

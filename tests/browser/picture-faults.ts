@@ -1,4 +1,5 @@
 // Judges the geometry of a picture that picture-reader.ts has read.
+import { overlappingPairs } from "../../www/tests/support/overlap";
 import type { DrawnText, DrawnThing, Reading } from "./picture-reader";
 
 /** In pixels. The tolerance is for rounding. */
@@ -30,15 +31,14 @@ export function faultsOf(reading: Reading): string[] {
 const isInView = ({ seenShare }: DrawnThing | DrawnText): boolean => seenShare >= SHARE_MIN.seen;
 
 function overlaps(texts: readonly DrawnText[]): string[] {
-  const overlap = ({ seen: a }: DrawnText, { seen: b }: DrawnText): boolean =>
-    Math.min(a.right, b.right) - Math.max(a.left, b.left) > OVERLAP_MAX &&
-    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > OVERLAP_MAX;
-  return texts.flatMap((first, index) =>
-    texts
-      .slice(index + 1)
-      .filter((second) => first.element !== second.element && overlap(first, second))
-      .map((second) => `overlap "${first.text}" and "${second.text}"`),
-  );
+  const inks = texts.map(({ text, element, seen: { left, top, right, bottom } }) => ({
+    text,
+    element,
+    box: { x: left, y: top, width: right - left, height: bottom - top },
+  }));
+  return overlappingPairs(inks, OVERLAP_MAX)
+    .filter(([first, second]) => first.element !== second.element)
+    .map(([first, second]) => `overlap "${first.text}" and "${second.text}"`);
 }
 
 /** Epochs are not checked, and paths only in a tree. */

@@ -1,10 +1,11 @@
 // Playback waits for each caption, resumes after an action, and survives a reload.
 import { expect } from "vitest";
 
-import { fastForward } from "./clock";
+import { fastForward, runUntil } from "./clock";
 import { test } from "./fixtures";
 import { waitFor } from "./harness";
 import { opened, saved } from "./reader";
+import { anyOf, en } from "./wording";
 
 declare global {
   interface Window {
@@ -48,7 +49,7 @@ test("captions can wait for the reader, and an action resumes an idle run", asyn
 
   await page.evaluate(recordCaptions);
   await page.locator("button[data-host=s3]").click();
-  await page.getByRole("button", { name: "Crash", exact: true }).click();
+  await page.getByRole("button", { name: en("action.crash"), exact: true }).click();
   await waitFor(page, () => window.zablab.lab.playing && !window.zablab.lab.idle);
   await untilIdle();
   const roles = await page.evaluate(() =>
@@ -58,9 +59,11 @@ test("captions can wait for the reader, and an action resumes an idle run", asyn
 
   // Routine steps pass quickly. A decision stays for at least half of its reading time.
   // A caption is recorded in the frame after it has been replaced.
-  await fastForward(page, () => window.captions.some(({ text }) => text.includes("serving")));
-  const captions = await page.evaluate(() => window.captions);
-  const decisions = captions.filter(({ text }) => /wins the election|starts serving/.test(text));
+  const serving = en.family("step.established");
+  const captions = () => page.evaluate(() => window.captions);
+  await runUntil(page, async () => (await captions()).some(({ text }) => serving.test(text)));
+  const decision = anyOf(en.like("step.phase.win"), serving);
+  const decisions = (await captions()).filter(({ text }) => decision.test(text));
   expect(decisions.length).toBe(2);
   for (const { text, ms } of decisions)
     expect(ms, text).toBeGreaterThan((400 + 40 * text.length) / 2 / 4 - 101);

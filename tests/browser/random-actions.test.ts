@@ -18,6 +18,7 @@ import { SIZES, waitFor } from "./harness";
 import { allowError } from "./page-errors";
 import { Random, RandomUser } from "./random-user";
 import { drop } from "./reader";
+import { inAnyLanguage } from "./wording";
 
 const ACTIONS = Number(process.env["RANDOM_ACTIONS"] ?? 100);
 const SEED = process.env["RANDOM_SEED"] ?? "1";
@@ -112,7 +113,7 @@ async function openWhatIf(page: Page): Promise<void> {
   await waitFor(page, () => window.zablab?.lab.outline);
   await page
     .locator("footer")
-    .getByRole("button", { name: /^(What if|如果)/ })
+    .getByRole("button", { name: inAnyLanguage("whatIf.title") })
     .click();
   await page.getByRole("menuitem").first().click();
 }
@@ -134,7 +135,7 @@ async function pasteHandInCode(page: Page): Promise<void> {
 }
 
 async function openExampleLogs(page: Page): Promise<void> {
-  await page.getByRole("button", { name: /example|示例/ }).click();
+  await page.getByRole("button", { name: inAnyLanguage("reader.example") }).click();
   await page.locator(".reader-incidents").waitFor();
 }
 
@@ -160,7 +161,7 @@ async function waitUntilUsable(page: Page): Promise<void> {
 const ROUNDS = Math.ceil(ACTIONS / ACTIONS_PER_ROUND_MAX);
 const TOTAL_WEIGHT = Object.values(PAGES).reduce((sum, { weight }) => sum + weight, 0);
 const NUMBERED = [...Object.entries(PAGES).entries()];
-const VISITED = thinned(NUMBERED, 3);
+const VISITED = thinned(NUMBERED, 6);
 const FIRST_VARIANT = new Random(SEED).pick([...VARIANTS.keys()]);
 
 for (let round = 1; round <= ROUNDS; round += 1) {

@@ -10,6 +10,8 @@ export type Control = Point & {
   kind: "field" | "select" | "other";
 };
 
+type Setup = { pageSeed: number; playLabels: string[] };
+
 declare global {
   interface Window {
     randomControls?: {
@@ -25,7 +27,7 @@ declare global {
 }
 
 /** Runs in the page, so it cannot use the variables around it. */
-export function installRandomControls(pageSeed: number): void {
+export function installRandomControls({ pageSeed, playLabels }: Setup): void {
   if (window.randomControls) return;
 
   const ROLES = "button link tab menuitem menuitemradio menuitemcheckbox option switch checkbox";
@@ -36,7 +38,6 @@ export function installRandomControls(pageSeed: number): void {
   const FIELDS =
     "textarea, [contenteditable], " +
     "input:not([type=checkbox], [type=radio], [type=range], [type=file], [type=button])";
-  const PLAY = /^\S+ "(Play|播放)"$/;
   const EXCEPTION = /Cannot (read|set|destructure) |is not (a function|iterable)|call stack size/;
 
   const uses = new Map<string, number>();
@@ -106,7 +107,8 @@ export function installRandomControls(pageSeed: number): void {
       // New controls lead into menus and forms, and links lead away from the page.
       if (!previousNames.has(name)) weight *= 8;
       if (element.localName === "a") weight /= 4;
-      if (prefersPlay && PLAY.test(name)) weight = Infinity;
+      if (prefersPlay && playLabels.some((label) => name.endsWith(` "${label}"`)))
+        weight = Infinity;
       return { element, score: -Math.log(hash(`${seed} ${key}`)) / weight };
     });
     previousNames = names;

@@ -8,12 +8,17 @@ import { SPEED_MAX } from "../../www/src/engine/model/playback/playback-speed";
 import { PATIENCE_MS } from "./harness";
 import { assertNoPageErrors, reportPageError } from "./page-errors";
 import { type Control, installRandomControls, type Point } from "./random-controls";
+import { en, zh } from "./wording";
 
 /** The longest step that the player accepts in one frame. */
 const FRAME_MS = 100;
 /** After this many actions on other pages, the user returns to the page under test. */
 const ACTIONS_ELSEWHERE_MAX = 4;
 
+const PLAY_LABELS = (["embed", "lesson", "story", "timeline"] as const).flatMap((page) => [
+  en(`${page}.play`),
+  zh(`${page}.play`),
+]);
 const KEYS = [
   ..."abcdefghiklmnoprstuvwxyDFINPRS12345.,<>[]{}-=/?",
   ..."Space Enter Enter Escape Escape Escape Tab Tab Shift+Tab Backspace Delete".split(" "),
@@ -132,7 +137,10 @@ export class RandomUser {
       return window.randomControls?.caughtErrors();
     }, FRAME_MS);
     if (caught === undefined)
-      await this.#page.evaluate(installRandomControls, this.#random.fraction());
+      await this.#page.evaluate(installRandomControls, {
+        pageSeed: this.#random.fraction(),
+        playLabels: PLAY_LABELS,
+      });
     for (const error of caught ?? []) reportPageError(`shown by the page: ${error}`);
     assertNoPageErrors();
   }

@@ -7,6 +7,7 @@ import { expect } from "vitest";
 import type { LabApi } from "../../www/src/engine/model/api";
 import { runUntil } from "./clock";
 import { waitFor } from "./harness";
+import { en, inAnyLanguage, startingWith } from "./wording";
 
 declare global {
   interface Window {
@@ -87,13 +88,13 @@ export const click = (page: Page, name: string | RegExp): Promise<void> =>
 
 /** Chooses an item of the scenario menu. */
 export async function chooseScenario(page: Page, name: string | RegExp): Promise<void> {
-  await page.getByRole("button", { name: /^(Scenario|场景)/ }).click();
+  await page.getByRole("button", { name: startingWith(inAnyLanguage("scenario.label")) }).click();
   await page.getByRole("menuitem", { name }).click();
 }
 
 /** Opens a tab of the side panel, and the panel if it is closed. */
 export async function openPanel(page: Page, tab: string): Promise<void> {
-  const inspect = page.getByRole("button", { name: "Inspect" });
+  const inspect = page.getByRole("button", { name: en("header.inspect") });
   if ((await inspect.getAttribute("aria-expanded")) === "false") await inspect.click();
   await page.getByRole("tab", { name: tab }).click();
 }

@@ -7,14 +7,17 @@ import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
 import type { RecordedLab } from "../../www/src/real/live/recording/recorded-lab";
 import { card, type Ensemble, startEnsemble } from "./ensemble";
 import { test } from "./fixtures";
-import { axeFindings, picture, waitFor } from "./harness";
+import { expectAccessible, picture, waitFor } from "./harness";
 import { download, drop, openPanel, opened } from "./reader";
+import { anyOf, en } from "./wording";
 
 declare global {
   interface Window {
     zablabRecording: { lab: RecordedLab };
   }
 }
+
+const AGE_UNITS = ["seconds", "minutes", "hours"] as const;
 
 let ensemble: Ensemble;
 beforeAll(async () => {
@@ -46,10 +49,10 @@ const traceAtCursor = (page: Page) =>
 test("the last election plays on the stage", async ({ lab }) => {
   const { page } = await lab.open(ensemble.live);
   await page.locator("button[data-host=s1]").click();
-  await press(page, "Replay the last election");
+  await press(page, en("recording.replay.election.label"));
   await page.locator('[aria-label^="Server "][aria-label*="LOOKING"]').first().waitFor();
   // The actions of a server that stayed selected would cover the replay.
-  expect(await page.getByRole("button", { name: "Crash", exact: true }).count()).toBe(0);
+  expect(await page.getByRole("button", { name: en("action.crash"), exact: true }).count()).toBe(0);
 });
 
 test("the Znodes tab's session and watches are hidden, but the console's are not", async ({
@@ -64,15 +67,15 @@ test("the Znodes tab's session and watches are hidden, but the console's are not
       window.zablabLive.lab.picture?.clients.map((one) => one.watches.map(({ path }) => path)),
     );
   await waitFor(page, () => window.zablabLive?.lab.backend.current);
-  await openPanel(page, "Znodes");
+  await openPanel(page, en("inspector.tab.znodes"));
   await expect.poll(async () => (await own.status()).watches.total).toBeGreaterThan(0);
   await waitFor(page, () =>
     window.zablabLive.lab.backend.replayed?.clients.some(({ done }) => done.length > 0),
   );
   await expect.poll(watches).toEqual([]);
 
-  await press(page, "Console");
-  const prompt = page.getByRole("textbox", { name: "zkCli command" });
+  await press(page, en("action.request"));
+  const prompt = page.getByRole("textbox", { name: en("gateway.console.command") });
   await prompt.fill("get -w /zookeeper/config");
   await prompt.press("Enter");
   await expect.poll(watches).toEqual([["/zookeeper/config"]]);
@@ -82,43 +85,56 @@ test("a real write and election are replayed, branched, saved and reopened", asy
   const { page } = await lab.open({ ...ensemble.live, calm: true });
   await waitFor(page, () => window.zablabLive?.lab.backend.current);
   await ensemble.cli("create", "/secret-path", "v1");
-  await openPanel(page, "Events");
-  await page.getByRole("tabpanel", { name: "Events" }).getByText("/secret-path").first().waitFor();
-  await press(page, "Replay the last write");
-  await banner(page, /s ago/);
-  expect(await caption(page)).toMatch(/C1 calls create \/secret-path/);
-  await stepTo(page, /commits 1:2/);
-  await page.getByRole("button", { name: "Replay the last election" }).waitFor();
+  await openPanel(page, en("inspector.tab.events"));
+  await page
+    .getByRole("tabpanel", { name: en("inspector.tab.events") })
+    .getByText("/secret-path")
+    .first()
+    .waitFor();
+  await press(page, en("recording.replay.write.label"));
+  await banner(page, en.like("recording.past.seconds"));
+  expect(await caption(page)).toMatch(
+    en.like("step.client.asks", { host: "C1", op: /create \/secret-path.*/ }),
+  );
+  await stepTo(page, en.family("step.committed", { zxid: "1:2" }));
+  await page.getByRole("button", { name: en("recording.replay.election.label") }).waitFor();
   // A partition that was begun in the past must not reach the real servers.
   await card(page, 1).click();
   await page.keyboard.press("p");
   const prompt = page.locator("[data-pending=partition]");
   await prompt.waitFor();
-  await press(page, "Back to now");
-  await banner(page, "Real servers");
+  await press(page, en("recording.backToNow"));
+  await banner(page, en("header.real"));
   await prompt.waitFor({ state: "detached" });
   await page.keyboard.press("Escape");
 
   await ensemble.perform("wait");
   const killed = (await ensemble.status()).leader ?? 0;
   await card(page, killed).click();
-  await press(page, "Kill");
-  await openPanel(page, "Events");
-  await page.getByRole("tabpanel", { name: "Events" }).getByText("serving in epoch 2").waitFor();
+  await press(page, en("action.real.crash"));
+  await openPanel(page, en("inspector.tab.events"));
+  await page
+    .getByRole("tabpanel", { name: en("inspector.tab.events") })
+    .getByText(en.like("step.established", { epoch: 2 }))
+    .waitFor();
   await ensemble.perform("wait");
   const winner = (await ensemble.status()).leader ?? 0;
-  await press(page, "Replay the last election");
+  await press(page, en("recording.replay.election.label"));
+  const vote = { leader: `S${winner}`, candidate: `S${winner}` };
   // The sentence depends on which of the two servers begins the election.
-  await stepTo(page, new RegExp(`vote to S${winner}: .*higher|votes for S${winner}, the better`));
-  expect(await axeFindings(page)).toEqual([]);
+  await stepTo(
+    page,
+    anyOf(en.family("step.vote.adopted", vote), en.like("step.vote.joined", vote)),
+  );
+  await expectAccessible(page);
   await picture(page, "recording-past");
 
   // What if the winner had crashed too, and the old leader had come back?
   await card(page, winner).click();
-  await press(page, "Crash");
-  await banner(page, /Simulated from/);
+  await press(page, en("action.crash"));
+  await banner(page, en.like("recording.simulated"));
   await card(page, killed).click();
-  await press(page, "Start");
+  await press(page, en("action.start"));
   await shows(page, killed, "LOOKING");
   await page.evaluate(() => window.zablabLive.lab.player.advanceBy(3_000));
   await shows(page, killed, "LEADING");
@@ -126,38 +142,38 @@ test("a real write and election are replayed, branched, saved and reopened", asy
 
   const before = await traceAtCursor(page);
   await page.reload();
-  await banner(page, /Simulated from/);
+  await banner(page, en.like("recording.simulated"));
   await expect.poll(() => traceAtCursor(page)).toEqual(before);
   expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toMatch(
     /secret-path|WlJFQ/,
   );
-  await press(page, "Compare");
-  await page.getByRole("group", { name: "Real servers" }).waitFor();
+  await press(page, en("recording.compare"));
+  await page.getByRole("group", { name: en("timeline.branch.real") }).waitFor();
 
-  await press(page, "Save recording");
-  await page.getByText("No client sent credentials").waitFor();
-  expect(await axeFindings(page)).toEqual([]);
-  const file = await download(page, "Save .zrec file");
+  await press(page, en("recording.save"));
+  await page.getByText(en("recording.save.noCredentials")).waitFor();
+  await expectAccessible(page);
+  const file = await download(page, en("recording.save.confirm"));
 
   // Another copy of the page, on a static host.
   await page.goto(`${lab.url}#/lab`);
   await opened(page);
   await drop(page, "cut.zrec", file.subarray(0, 40));
-  await page.getByRole("alert").getByText("damaged or incomplete").waitFor();
+  await page.getByRole("alert").getByText(en("recording.stop.unreadable")).waitFor();
   await drop(page, "failover.zrec", file);
-  await banner(page, /Simulated from/);
+  await banner(page, en.like("recording.simulated"));
   await shows(page, killed, "LEADING");
   const question = page.waitForEvent("dialog");
   await drop(page, "other.zrec", file);
-  expect((await question).message()).toContain("simulated branches will be lost");
+  expect((await question).message()).toContain(en("recording.open.discards"));
   await (await question).dismiss();
   expect(await page.title()).toContain("failover.zrec");
-  await press(page, "Back to the recording");
-  await banner(page, "Recording");
+  await press(page, en("recording.backToRecording"));
+  await banner(page, en("recording.title"));
   await page.evaluate(() => window.zablabRecording.lab.player.toEnd());
   await shows(page, winner, "LEADING");
-  await openPanel(page, "Checks");
-  await page.getByText("not checked").first().waitFor();
+  await openPanel(page, en("inspector.tab.checks"));
+  await page.getByText(en.like("checks.group.partly")).first().waitFor();
 });
 
 test("a replay that stops leaves the status, the past, and a new recording", async ({ lab }) => {
@@ -170,29 +186,29 @@ test("a replay that stops leaves the status, the past, and a new recording", asy
       await page.route("**/live/recording?*", (route) => route.fulfill({ body }), { times: 1 });
     },
   });
-  await page.getByText("You can still rewind to the recorded part").waitFor();
+  await page.getByText(en("recording.stop.live")).waitFor();
   const { leader, recording } = await ensemble.status();
   await shows(page, leader ?? 0, "LEADING");
-  await press(page, "Step back");
-  await banner(page, / ago/);
+  await press(page, en("timeline.back"));
+  await banner(page, anyOf(...AGE_UNITS.map((unit) => en.like(`recording.past.${unit}`))));
   await picture(page, "recording-stopped");
 
   // Its dialog must not block another page.
-  await press(page, "New recording…");
+  await press(page, en("recording.restart"));
   await page.evaluate(() => (window.location.hash = "#/learn"));
   await page.locator("dialog[open]").waitFor({ state: "detached" });
   await page.goBack();
 
-  await press(page, "New recording…");
-  await page.getByRole("dialog").getByText("all servers will restart").waitFor();
-  await press(page, "Restart the servers");
+  await press(page, en("recording.restart"));
+  await page.getByRole("dialog").getByText(en.like("recording.restart.text")).waitFor();
+  await press(page, en("recording.restart.confirm"));
   await page.getByRole("dialog").waitFor({ state: "detached" });
   await waitFor(page, () => window.zablabLive.lab.backend.current);
-  await banner(page, "Real servers");
-  await openPanel(page, "Events");
+  await banner(page, en("header.real"));
+  await openPanel(page, en("inspector.tab.events"));
   await page
-    .getByRole("tabpanel", { name: "Events" })
-    .getByText("starts serving")
+    .getByRole("tabpanel", { name: en("inspector.tab.events") })
+    .getByText(en.family("step.established"))
     .first()
     .waitFor();
   expect((await ensemble.status()).recording.id).not.toBe(recording.id);
@@ -203,13 +219,13 @@ test("an earlier release's recording is listed beyond its exact replay", async (
   await opened(page);
   const file = new URL("../released/4fcefbd7/resumed-leader.zrec", import.meta.url);
   await drop(page, "resumed-leader.zrec", await readFile(file));
-  await page.getByText(/The exact replay ends at 4\.5/).waitFor();
-  await press(page, "Show the rest");
-  await page.getByLabel("Include packets between servers").check();
+  await page.getByText(en.like("recording.stop.outdated", { time: /4\.5.*/ })).waitFor();
+  await press(page, en("recording.rest.show"));
+  await page.getByLabel(en("recording.rest.packets")).check();
   await page
-    .getByText(/receives \d+ B from S\d on a quorum connection/)
+    .getByText(en.like("recording.rest.quorum", { count: /\d+/, from: /S\d/ }))
     .last()
     .waitFor();
-  expect(await axeFindings(page)).toEqual([]);
+  await expectAccessible(page);
   await picture(page, "recording-rest");
 });

@@ -1,13 +1,14 @@
 // Visits the routes, menus and dialogs: axe finds nothing, nothing is cut off, and no message key is visible.
-// The short version has four variants, and each visits a quarter of the screens.
+// The short version has one of four variants, each of which visits a quarter of the screens.
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
-import { sweepOf } from "../../www/tests/support/part";
+import { sweepOf, thinned } from "../../www/tests/support/part";
 import { test } from "./fixtures";
 import { axeFindings, LANGUAGES, picture, sideways, SIZES, THEMES } from "./harness";
 import { clipped, useLongerTexts } from "./longer";
 import { chooseScenario, opened } from "./reader";
+import { inAnyLanguage } from "./wording";
 
 const WINDOWS = { ...SIZES, small: { width: 800, height: 600 } };
 const MAY_SCROLL = "[role=region], [data-scroller]";
@@ -47,9 +48,9 @@ const SCREENS: Record<string, Screen> = {
     (page) => page.locator("header [aria-haspopup=dialog]").click(),
     "[role=dialog]",
   ),
-  new: dialog((page) => chooseScenario(page, /^(New|新建)/)),
-  open: dialog((page) => chooseScenario(page, /^(Open|打开)/)),
-  bugs: dialog((page) => chooseScenario(page, /^(Known|已知)/)),
+  new: dialog((page) => chooseScenario(page, inAnyLanguage("scenario.new"))),
+  open: dialog((page) => chooseScenario(page, inAnyLanguage("scenario.open"))),
+  bugs: dialog((page) => chooseScenario(page, inAnyLanguage("scenario.bugs"))),
   share: dialog((page) => page.keyboard.press("y")),
   help: dialog((page) => page.keyboard.press("?")),
   violation: { open: openViolation, ready: "main [data-ending]" },
@@ -93,41 +94,43 @@ async function defects(page: Page, within?: string): Promise<string[]> {
   return [...keys, ...(await sideways(page, MAY_SCROLL)), ...(await clipped(page)), ...findings];
 }
 
-test.for(VARIANTS.map((variant, index) => ({ ...variant, index })))(
-  "$size, $language, $theme",
-  async ({ size, language, theme, index }, { lab }) => {
-    const { page } = await lab.open({
-      size: WINDOWS[size as keyof typeof WINDOWS],
-      theme,
-      calm: true,
-      route: "#/start",
-      ...(language === "longer"
-        ? { prepare: useLongerTexts }
-        : { language: language === "en" ? "en" : "zh-CN" }),
-    });
-    await page.locator("button[data-host=s1]").waitFor();
-    const atDoor = await defects(page);
-    await picture(page, `door-${size}-${language}-${theme}`);
-    await page.evaluate(() => (window.location.hash = "#/lab"));
-    await opened(page);
-    await page.getByRole("slider").waitFor();
-    if (language === "longer") expect(await page.locator("body").innerText()).toContain("ëñ");
-    const found = [...atDoor, ...(await defects(page))];
-    await picture(page, `lab-${size}-${language}-${theme}`);
+test.for(
+  thinned(
+    VARIANTS.map((variant, index) => ({ ...variant, index })),
+    VARIANTS.length,
+  ),
+)("$size, $language, $theme", async ({ size, language, theme, index }, { lab }) => {
+  const { page } = await lab.open({
+    size: WINDOWS[size as keyof typeof WINDOWS],
+    theme,
+    calm: true,
+    route: "#/start",
+    ...(language === "longer"
+      ? { prepare: useLongerTexts }
+      : { language: language === "en" ? "en" : "zh-CN" }),
+  });
+  await page.locator("button[data-host=s1]").waitFor();
+  const atDoor = await defects(page);
+  await picture(page, `door-${size}-${language}-${theme}`);
+  await page.evaluate(() => (window.location.hash = "#/lab"));
+  await opened(page);
+  await page.getByRole("slider").waitFor();
+  if (language === "longer") expect(await page.locator("body").innerText()).toContain("ëñ");
+  const found = [...atDoor, ...(await defects(page))];
+  await picture(page, `lab-${size}-${language}-${theme}`);
 
-    const screens = Object.entries(SCREENS).filter((_, at) =>
-      sweepOf({ short: at % VARIANTS.length === index, whole: true }),
+  const screens = Object.entries(SCREENS).filter((_, at) =>
+    sweepOf({ short: at % VARIANTS.length === index, whole: true }),
+  );
+  for (const [name, { open, ready, only }] of screens) {
+    await open(page);
+    await page.locator(ready).first().waitFor();
+    found.push(
+      ...(await defects(page, only ? ready : undefined)).map((defect) => `${name}: ${defect}`),
     );
-    for (const [name, { open, ready, only }] of screens) {
-      await open(page);
-      await page.locator(ready).first().waitFor();
-      found.push(
-        ...(await defects(page, only ? ready : undefined)).map((defect) => `${name}: ${defect}`),
-      );
-      await picture(page, `${name}-${size}-${language}-${theme}`);
-      await page.keyboard.press("Escape");
-      if (only) await page.locator(ready).waitFor({ state: "detached" });
-    }
-    expect(found.join("\n")).toBe("");
-  },
-);
+    await picture(page, `${name}-${size}-${language}-${theme}`);
+    await page.keyboard.press("Escape");
+    if (only) await page.locator(ready).waitFor({ state: "detached" });
+  }
+  expect(found.join("\n")).toBe("");
+});

@@ -2,9 +2,10 @@
 import { expect } from "vitest";
 
 import { test } from "./fixtures";
+import { en } from "./wording";
 
 test("the index loads when the search opens, and a result opens at its screen", async ({ lab }) => {
-  const { page } = await lab.open({ calm: true });
+  const { page } = await lab.open({ hurried: true, calm: true });
   const searchFiles = () =>
     page.evaluate(() =>
       performance
@@ -12,7 +13,7 @@ test("the index loads when the search opens, and a result opens at its screen", 
         .map(({ name }) => name)
         .filter((name) => /\/(search-index|docs)-/.test(name)),
     );
-  await page.getByText("All three servers have pink.").waitFor();
+  await page.getByText(en("door.agree", { color: en("door.color.pink") })).waitFor();
   expect(await searchFiles()).toEqual([]);
   await page.evaluate(() => (window.location.hash = "#/learn/search"));
   const field = page.getByRole("main").getByRole("searchbox");

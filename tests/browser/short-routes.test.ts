@@ -1,13 +1,13 @@
 // The main button leads a newcomer from the front door through the tour and the hour to the lessons.
-// www/tests/course/one-path.test.ts walks the whole course.
+// www/tests/course/one-path.test.ts walks the whole course, so CI does not walk the routes here.
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
-import course from "../../messages/en/course.json";
-import lesson from "../../messages/en/lesson.json";
 import { STORIES } from "../../www/src/course/stories/stories";
+import { LONG } from "../../www/tests/support/part";
 import { test } from "./fixtures";
-import { axeFindings, sideways, SIZES } from "./harness";
+import { expectAccessible, sideways, SIZES } from "./harness";
+import { anyOf, en, startingWith } from "./wording";
 
 const TOUR = "scenario/zab-in-ten-minutes";
 const DRILL = "learn/drill/leader";
@@ -23,9 +23,12 @@ const HOUR = [
 ];
 
 async function finishChallenge(page: Page): Promise<void> {
-  await page.getByRole("button", { name: "It is impossible" }).click();
+  await page.getByRole("button", { name: en("challenge.impossible") }).click();
   await page.locator("[data-answer=overlap]").click();
-  await page.locator("main").getByRole("link", { name: "Five problems" }).click();
+  await page
+    .locator("main")
+    .getByRole("link", { name: en("route.problems") })
+    .click();
 }
 
 /** Always choosing the first button makes a mistake: no new epoch is 1. */
@@ -41,7 +44,7 @@ async function finishDrill(page: Page): Promise<void> {
 
 async function finishProblems(page: Page): Promise<void> {
   for (const number of [1, 2, 3, 4, 5]) {
-    await page.getByText(`Problem ${number} of 5`).waitFor();
+    await page.getByText(en("practice.number", { number, all: 5 })).waitFor();
     await page.locator("[data-mode=question]:not([data-seeking]) [data-answer]").first().click();
     await pressOnward(page);
   }
@@ -74,8 +77,10 @@ async function finishStop(page: Page, stop: string): Promise<void> {
   if (stop === DRILL) return finishDrill(page);
   if (stop === PROBLEMS) return finishProblems(page);
   if (stop.startsWith("lesson/")) return pressOnward(page);
-  const sequel = page.getByRole("button", { name: /^(Next lesson|Zab in one hour)$/ });
-  await page.getByRole("button", { name: /^Screens/ }).waitFor();
+  const sequel = page.getByRole("button", {
+    name: new RegExp(`^(?:${anyOf(en("next.lesson"), en("route.hour")).source})$`),
+  });
+  await page.getByRole("button", { name: en.like("story.screens") }).waitFor();
   while (!(await sequel.isVisible())) {
     const before = page.url();
     await page.keyboard.press("PageDown");
@@ -92,59 +97,68 @@ async function finishStops(page: Page, stops: readonly string[]): Promise<void> 
   }
 }
 
-test("the tour leads to the hour, and that to Review and the lessons", async ({ lab }) => {
+test("the front door leads to the tour, which belongs to the course", async ({ lab }) => {
+  const { page } = await lab.open({ calm: true, route: "#/start" });
+  await page.getByRole("link", { name: en("door.course") }).click();
+  await page.getByRole("heading", { name: "Three servers, no leader" }).waitFor();
+  await page.locator("nav a[aria-current]", { hasText: en("header.course") }).waitFor();
+});
+
+test("the tour leads to the hour, and that to Review and the lessons", LONG, async ({ lab }) => {
   const { page } = await lab.open({ calm: true, route: "#/start" });
   const main = page.locator("main a[data-continue]");
-  await page.getByRole("link", { name: "Start the course" }).click();
-  await page.getByRole("heading", { name: "Three servers, no leader" }).waitFor();
-  await page.locator("nav a[aria-current]", { hasText: "Course" }).waitFor();
+  await page.getByRole("link", { name: en("door.course") }).click();
   await finishStops(page, [TOUR]);
-  await page.getByRole("heading", { name: "Zab in one hour", level: 1 }).waitFor();
+  await page.getByRole("heading", { name: en("route.hour"), level: 1 }).waitFor();
   await main.click();
   await finishStops(page, HOUR);
 
-  await page.getByRole("heading", { name: "The end of “Zab in one hour”" }).waitFor();
-  expect(await page.locator(".route p").innerText()).toContain("11 of 11 done");
-  expect(await axeFindings(page)).toEqual([]);
-  await main.getByText("Review your mistakes").click();
-  await page.getByRole("link", { name: /^Start a review/ }).click();
+  await page.getByRole("heading", { name: en("route.end", { title: en("route.hour") }) }).waitFor();
+  expect(await page.locator(".route p").innerText()).toContain(
+    en("course.done", { done: 11, all: 11 }),
+  );
+  await expectAccessible(page);
+  await main.getByText(en("course.reviewMistakes")).click();
+  await page.getByRole("link", { name: startingWith(en("practice.all")) }).click();
   await finishStops(page, [PROBLEMS]);
   await page.getByRole("heading", { name: /What is ZooKeeper for/, level: 1 }).waitFor();
 
-  await page.getByRole("link", { name: "Course", exact: true }).click();
-  await page.getByText("21 lessons: 8 done in short, 0 in full").waitFor();
+  await page.getByRole("link", { name: en("header.course"), exact: true }).click();
+  await page.getByText(en("course.lessonsDone.short", { all: 21, short: 8, done: 0 })).waitFor();
   const next = await main.getAttribute("href");
   expect(next).toMatch(/^#\/lesson\/why-zookeeper/);
   await page.evaluate(() => (window.location.hash = "#/start"));
-  const door = page.getByRole("link", { name: "Continue the course" });
+  const door = page.getByRole("link", { name: en("door.continue") });
   await expect.poll(() => door.getAttribute("href")).toBe(next);
 });
 
-test("the route on elections leads through its lessons and its story", async ({ lab }) => {
+test("the route on elections leads through its lessons and its story", LONG, async ({ lab }) => {
   const { page } = await lab.open({ calm: true, route: "#/start" });
-  await page.getByRole("link", { name: "Leader election only" }).click();
-  await page.getByRole("heading", { name: "Leader election only", level: 1 }).waitFor();
+  await page.getByRole("link", { name: en("route.election") }).click();
+  await page.getByRole("heading", { name: en("route.election"), level: 1 }).waitFor();
   await page.locator("[data-continue]").click();
-  await page.getByRole("link", { name: "Route: Leader election only" }).waitFor();
+  await page
+    .getByRole("link", { name: en("route.named", { title: en("route.election") }) })
+    .waitFor();
   const lessons = ["lesson/newest-wins", "lesson/epochs"];
   await finishStops(page, ["lesson/leader-election", "scenario/leader-crashes", ...lessons]);
-  await page.getByText("4 of 4 done").waitFor();
+  await page.getByText(en("course.done", { done: 4, all: 4 })).waitFor();
   await page.locator("[data-continue]").getByText("Can there be two leaders at once?").waitFor();
 });
 
 test("a whole lesson offers to skip what its short version has asked", async ({ lab }) => {
   const route = "#/lesson/leader-election/short/better-vote";
-  const { page } = await lab.open({ calm: true, route });
+  const { page } = await lab.open({ hurried: true, calm: true, route });
   await page.locator("[data-part]:not([data-seeking]) [data-answer=switches]").click();
-  await page.getByText("Correct:").waitFor();
+  await page.getByText(en.like("lesson.correct")).waitFor();
 
   await page.evaluate(() => (window.location.hash = "#/lesson/leader-election/second"));
   await page.getByRole("button", { name: "Start S2" }).click();
-  await page.getByRole("button", { name: "Skip what you have done" }).click();
+  await page.getByRole("button", { name: en("lesson.skipAnswered") }).click();
   await page.locator("[data-part=two-votes] [data-answers]").waitFor();
-  await page.getByRole("button", { name: "Back", exact: true }).click();
-  await page.getByText("Correct:").waitFor();
-  await page.getByRole("button", { name: "Back", exact: true }).click();
+  await page.getByRole("button", { name: en("lesson.back"), exact: true }).click();
+  await page.getByText(en.like("lesson.correct")).waitFor();
+  await page.getByRole("button", { name: en("lesson.back"), exact: true }).click();
   await page.locator("[data-answer=switches]").waitFor();
 });
 
@@ -153,7 +167,7 @@ test("the front door shows the course and both routes on a phone's first screen"
 }) => {
   const size = { width: 390, height: 664 };
   const { page } = await lab.open({ calm: true, route: "#/start", size });
-  for (const name of ["Start the course", "Zab in one hour", "Leader election only"]) {
+  for (const name of [en("door.course"), en("route.hour"), en("route.election")]) {
     const link = page.getByRole("link", { name });
     const bottom = await link.evaluate((element) => element.getBoundingClientRect().bottom);
     expect(bottom, name).toBeLessThanOrEqual(size.height);
@@ -166,9 +180,9 @@ test("the map offers every story, and marks those that were seen", async ({ lab 
     route: "#/learn/map/hour",
     size: SIZES.phone,
   });
-  await page.getByRole("link", { name: "Course map" }).click();
+  await page.getByRole("link", { name: en("nav.map") }).click();
   const offered: string[] = [];
-  for (const path of ["How Zab works", "Using ZooKeeper"]) {
+  for (const path of [en("path.zab"), en("path.using")]) {
     await page.getByRole("button", { name: path }).click();
     await page.getByRole("button", { name: path, pressed: true }).waitFor();
     const links = await page.locator("main a[href^='#/scenario/']").all();
@@ -181,8 +195,10 @@ test("the map offers every story, and marks those that were seen", async ({ lab 
     localStorage.setItem("zablab.seenStories", '{"version":1,"value":["stale-read"]}'),
   );
   await page.reload();
-  await page.getByText("1 seen").click();
-  await page.locator("a[href='#/scenario/stale-read'] + small", { hasText: "seen" }).waitFor();
+  await page.getByText(en("course.storiesSeen", { count: 1 })).click();
+  await page
+    .locator("a[href='#/scenario/stale-read'] + small", { hasText: en("gallery.seen") })
+    .waitFor();
 });
 
 test("a returning learner continues the tour from the plain address", async ({ lab }) => {
@@ -194,16 +210,16 @@ test("a returning learner continues the tour from the plain address", async ({ l
 
   const tab = await page.context().newPage();
   await tab.goto(left.origin + left.pathname);
-  const door = tab.getByRole("link", { name: "Continue the course" });
+  const door = tab.getByRole("link", { name: en("door.continue") });
   await expect.poll(() => door.getAttribute("href")).toBe(left.hash);
 });
 
 test("a solved task stays solved after Back and in a new tab", async ({ lab }) => {
   const route = "#/lesson/paxos/overturn";
-  const { page } = await lab.open({ calm: true, route, size: SIZES.phone });
+  const { page } = await lab.open({ hurried: true, calm: true, route, size: SIZES.phone });
   for (const offer of ["crash", "heal", "propose"])
     await page.locator(`.task:not([data-busy]) [data-offer=${offer}]`).click();
-  const solved = (tab: Page) => tab.getByRole("button", { name: "Start over" }).waitFor();
+  const solved = (tab: Page) => tab.getByRole("button", { name: en("lesson.restart") }).waitFor();
   await solved(page);
   await page.waitForFunction(() => localStorage.getItem("zablab.work.solved.paxos.overturn"));
   const address = page.url();
@@ -212,13 +228,13 @@ test("a solved task stays solved after Back and in a new tab", async ({ lab }) =
 
   await page.locator("main [data-continue]").click();
   await page.waitForURL((url) => url.href !== address);
-  await page.getByRole("button", { name: "Back", exact: true }).click();
+  await page.getByRole("button", { name: en("lesson.back"), exact: true }).click();
   await solved(page);
 
   const tab = await page.context().newPage();
   await tab.goto(address);
   await solved(tab);
-  await tab.getByRole("button", { name: "Start over" }).click();
+  await tab.getByRole("button", { name: en("lesson.restart") }).click();
   await tab.locator("[data-offer=crash]").waitFor();
 });
 
@@ -243,21 +259,19 @@ test("the start page, the map and a lesson's end report the same progress", asyn
     await page.goto(`${lab.url}#/${route}`);
     await page.reload();
   }
-  const fill = (text: string, done: number, all: number): string =>
-    text.replace("{done}", String(done)).replace("{all}", String(all));
 
   await visit("learn/map", { "zablab.screens": "zab-in-ten-minutes:crash" });
-  await page.locator("[data-continue]").getByText(lesson["lesson.continue"]).waitFor();
+  await page.locator("[data-continue]").getByText(en("lesson.continue")).waitFor();
 
   await visit("learn/map", {
     "zablab.seenStories": '{"version":1,"value":["zab-in-ten-minutes"]}',
     "zablab.lessons": "leader-election",
     "zablab.place": "leader-election end",
   });
-  const routes = page.getByRole("navigation", { name: course["route.list"] });
-  await routes.getByText(course["course.routeDone"]).waitFor();
-  const onPath = fill(course["course.lessonsDone"], 1, 21);
-  const inChapter = fill(course["course.done"], 1, 2);
+  const routes = page.getByRole("navigation", { name: en("route.list") });
+  await routes.getByText(en("course.routeDone")).waitFor();
+  const onPath = en("course.lessonsDone", { done: 1, all: 21 });
+  const inChapter = en("course.done", { done: 1, all: 2 });
   for (const text of [onPath, inChapter]) await page.getByText(text).waitFor();
 
   await visit("start", {});

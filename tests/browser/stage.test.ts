@@ -4,10 +4,13 @@ import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
 import { SCRIPT_HEADER } from "../../www/src/engine/model/setups/presets";
+import { overlappingPairs } from "../../www/tests/support/overlap";
+import { boxesOf, boxOf, centerOf, isInside, overlapsAmong } from "./boxes";
 import { runFor } from "./clock";
-import { test } from "./fixtures";
-import { axeFindings, SIZES } from "./harness";
+import { test, walkthrough } from "./fixtures";
+import { expectAccessible, SIZES } from "./harness";
 import { opened, until } from "./reader";
+import { en, inOrder } from "./wording";
 
 const ELECTION = `${SCRIPT_HEADER}
 given servers 5
@@ -52,63 +55,44 @@ async function show(page: Page, script: string, step = Number.MAX_SAFE_INTEGER):
   await runFor(page, 600);
 }
 
-/** Runs in the page. Finds rendered text that overlaps, is clipped or leaves its message. */
-function renderingDefects(minFontPx: number): string[] {
-  // These are declared here because the page receives only this function.
-  const ROUNDING_PX = 1;
-  const BOTTOM_OVERHANG_PX = 6;
-  const LINE_OVERLAP_SHARE = 0.45;
-
-  const stage = document.querySelector("[data-stage]");
-  if (!stage) return ["no stage"];
-
-  // Line boxes are taller than glyphs, so the bottom edge has more room and the top is not checked.
-  const contains = (outer: DOMRect, inner: DOMRect): boolean =>
-    inner.left >= outer.left - ROUNDING_PX &&
-    inner.right <= outer.right + ROUNDING_PX &&
-    inner.bottom <= outer.bottom + BOTTOM_OVERHANG_PX;
-  const overlap = (a: DOMRect, b: DOMRect, slack: number): boolean =>
-    Math.min(a.right, b.right) - Math.max(a.left, b.left) > ROUNDING_PX &&
-    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > slack;
-
-  const defects: string[] = [];
-  const texts = [...document.querySelectorAll<SVGTextElement>("[data-stage] text")].filter(
-    (text) => text.textContent,
+/** Finds text that is too small, and texts, pieces and messages that overlap or stick out. */
+async function renderingDefects(page: Page, minFontPx: number): Promise<string[]> {
+  const stage = page.locator("[data-stage]");
+  const texts = await stage.locator("text").evaluateAll((all: SVGTextElement[]) =>
+    all
+      .filter((text) => text.textContent)
+      .map((text) => {
+        const owner = text.closest("[data-message], [data-stage]") ?? text;
+        const { x, y, width, height } = text.getBoundingClientRect();
+        return {
+          name: text.textContent,
+          // A line's box is taller than its glyphs.
+          box: { x, y: y + 0.225 * height, width, height: 0.55 * height },
+          owner: owner.getBoundingClientRect().toJSON() as DOMRect,
+          size: Number(text.getAttribute("font-size")) * (text.getScreenCTM()?.a ?? 0),
+        };
+      }),
   );
-  for (const [index, text] of texts.entries()) {
-    const box = text.getBoundingClientRect();
-    const name = text.textContent;
-    const owner = text.closest("[data-message]") ?? stage;
-    if (!contains(owner.getBoundingClientRect(), box)) defects.push(`${name} sticks out`);
-    const size = Number(text.getAttribute("font-size")) * (text.getScreenCTM()?.a ?? 0);
-    if (size < minFontPx - 0.1) defects.push(`${name} is ${size} px`);
-    for (const other of texts.slice(index + 1)) {
-      // Line boxes are taller than glyphs.
-      const hides = overlap(box, other.getBoundingClientRect(), box.height * LINE_OVERLAP_SHARE);
-      if (hides && other.textContent !== name)
-        defects.push(`${name} overlaps ${other.textContent}`);
-    }
-  }
-
-  const boxes = [...stage.querySelectorAll('[data-host^="s"], [data-message]')].map((part) =>
-    part.getBoundingClientRect(),
-  );
-  for (const [index, box] of boxes.entries()) {
-    if (!contains(stage.getBoundingClientRect(), box))
-      defects.push("a piece or message is clipped");
-    if (boxes.slice(index + 1).some((other) => overlap(box, other, ROUNDING_PX)))
-      defects.push("two boxes overlap");
-  }
-  return defects;
+  const bounds = await boxOf(stage);
+  const pieces = await boxesOf(stage.locator('[data-host^="s"], [data-message]'));
+  return [
+    ...texts.filter(({ size }) => size < minFontPx - 0.1).map(({ name }) => `${name} is small`),
+    ...[...texts, ...pieces.map((piece) => ({ ...piece, owner: bounds }))]
+      .filter(({ box, owner }) => !isInside(box, owner))
+      .map(({ name }) => `${name} sticks out`),
+    ...overlappingPairs(texts, 1)
+      .filter(([first, second]) => first.name !== second.name)
+      .map(([first, second]) => `${first.name} overlaps ${second.name}`),
+    ...overlapsAmong(pieces),
+  ];
 }
 
 const selection = (page: Page): Promise<unknown> =>
   page.evaluate(() => window.zablab.lab.selection);
 
-async function centerOf(locator: Locator): Promise<[number, number]> {
-  const box = await locator.boundingBox();
-  if (!box) throw new Error("not visible");
-  return [box.x + box.width / 2, box.y + box.height / 2];
+async function pointAt(locator: Locator): Promise<[x: number, y: number]> {
+  const { x, y } = await centerOf(locator);
+  return [x, y];
 }
 
 test("rendered pieces, labels and messages fit at every size", async ({ lab }) => {
@@ -118,13 +102,13 @@ test("rendered pieces, labels and messages fit at every size", async ({ lab }) =
     for (const size of [SIZES.phone, { width: 1280, height: 720 }, { width: 1920, height: 1080 }]) {
       await page.setViewportSize(size);
       await runFor(page, 300);
-      expect(await page.evaluate(renderingDefects, 12), `${size.width} px`).toEqual([]);
+      expect(await renderingDefects(page, 12), `${size.width} px`).toEqual([]);
     }
     expect(await page.locator("[data-message]").count()).toBeGreaterThan(0);
     await page.keyboard.press("Shift+P");
     await page.locator("html[data-present]").waitFor();
     await runFor(page, 300);
-    expect(await page.evaluate(renderingDefects, 20), "presenting").toEqual([]);
+    expect(await renderingDefects(page, 20), "presenting").toEqual([]);
     await page.keyboard.press("Shift+P");
   }
   await close();
@@ -133,13 +117,19 @@ test("rendered pieces, labels and messages fit at every size", async ({ lab }) =
 async function checkHoverExplains(page: Page): Promise<void> {
   const tooltip = page.getByRole("tooltip");
   const second = page.locator("button[data-host=s2]");
-  expect(await second.getAttribute("aria-label")).toMatch(/FOLLOWING, epoch 1, .*“old”, stale/);
+  expect(await second.getAttribute("aria-label")).toMatch(
+    inOrder(
+      "FOLLOWING, epoch 1",
+      en.like("stage.name.value", { value: "old" }),
+      en("stage.flag.stale"),
+    ),
+  );
 
   await expect
     .poll(
       async () => {
         await page.mouse.move(
-          ...(await centerOf(page.locator("[data-item=s1] [data-topic=value]"))),
+          ...(await pointAt(page.locator("[data-item=s1] [data-topic=value]"))),
           { steps: 2 },
         );
         await runFor(page, 600);
@@ -147,16 +137,16 @@ async function checkHoverExplains(page: Page): Promise<void> {
       },
       { timeout: 20_000 },
     )
-    .toEqual(["/config: On S1, this znode has the value “new”."]);
+    .toEqual([`/config: ${en("explain.read.value", { server: "S1", value: "new" })}`]);
   expect(await tooltip.evaluate((element) => element.matches(":popover-open"))).toBe(true);
-  expect(await axeFindings(page, { within: "[data-stage]" })).toEqual([]);
+  await expectAccessible(page, { within: "[data-stage]" });
 }
 
 async function checkClickSelects(page: Page): Promise<void> {
-  await page.mouse.click(...(await centerOf(page.locator("[data-kind=PROPOSAL]"))));
+  await page.mouse.click(...(await pointAt(page.locator("[data-kind=PROPOSAL]"))));
   expect(await selection(page)).toMatchObject({ kind: "flight" });
   await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: "Link between S2 and S3" }).click();
+  await page.getByRole("button", { name: en("stage.name.link", { a: "S2", b: "S3" }) }).click();
   expect(await selection(page)).toEqual({ kind: "way", a: "s2", b: "s3" });
 }
 
@@ -167,7 +157,11 @@ async function checkKeyboardSelectsAndExplains(page: Page): Promise<void> {
   await page.keyboard.press("ArrowDown");
   await runFor(page, 800);
   expect(await page.getByRole("tooltip").innerText()).toMatch(
-    /^PROPOSAL: S3 proposes 1:4\..*link or port is blocked/,
+    inOrder(
+      /^PROPOSAL: /,
+      en.like("explain.PROPOSAL", { from: "S3", zxid: "1:4" }),
+      en("explain.state.blocked"),
+    ),
   );
   await page.keyboard.press("Escape");
   await page.evaluate(() => window.zablab.lab.select(null));
@@ -190,31 +184,32 @@ async function checkDragPartitions(page: Page): Promise<void> {
 
 async function checkLegendOpensAndCloses(page: Page): Promise<void> {
   await page.evaluate(() => (window.location.hash = "#/pieces"));
-  await page.getByRole("heading", { name: "Legend" }).waitFor();
+  await page.getByRole("heading", { name: en("pieces.title") }).waitFor();
   expect(await page.locator("dd:empty").count()).toBe(0);
-  await page.getByRole("link", { name: "Free play" }).click();
+  await page.getByRole("link", { name: en("header.lab") }).click();
   await page.locator("button[data-host=s2]").waitFor();
 }
 
 // The checks share one page, because opening a page is slow. Each continues from the one before.
-test("mouse and keyboard select and explain, a drag partitions, and the legend opens", async ({
-  lab,
-}) => {
-  const { page, close } = await lab.open(FREE_PLAY);
-  await show(page, STALE_READ);
-  await checkHoverExplains(page);
-  await checkClickSelects(page);
-  await checkKeyboardSelectsAndExplains(page);
-  await checkDragPartitions(page);
-  await checkLegendOpensAndCloses(page);
-  await close();
-});
+walkthrough(
+  "mouse and keyboard select and explain, a drag partitions, and the legend opens",
+  async ({ lab }) => {
+    const { page, close } = await lab.open(FREE_PLAY);
+    await show(page, STALE_READ);
+    await checkHoverExplains(page);
+    await checkClickSelects(page);
+    await checkKeyboardSelectsAndExplains(page);
+    await checkDragPartitions(page);
+    await checkLegendOpensAndCloses(page);
+    await close();
+  },
+);
 
 test("a tap selects, and a long press only explains", async ({ lab }) => {
   const { page, close } = await lab.open({ ...FREE_PLAY, size: SIZES.phone });
   await show(page, STALE_READ);
   const session = await page.context().newCDPSession(page);
-  const [x, y] = await centerOf(page.locator("[data-item=s1] [data-topic=epoch]"));
+  const [x, y] = await pointAt(page.locator("[data-item=s1] [data-topic=epoch]"));
   await page.locator("[data-stage] [aria-live]").waitFor({ state: "attached" });
   await session.send("Input.dispatchTouchEvent", {
     type: "touchStart",
@@ -228,14 +223,17 @@ test("a tap selects, and a long press only explains", async ({ lab }) => {
   expect(await page.getByRole("tooltip").innerText()).toContain("currentEpoch");
   expect(await selection(page)).toBeNull();
 
-  await page.touchscreen.tap(...(await centerOf(page.locator("button[data-host=s3]"))));
+  await page.touchscreen.tap(...(await pointAt(page.locator("button[data-host=s3]"))));
   await expect.poll(() => selection(page)).toEqual({ kind: "server", sid: 3 });
   await close();
 });
 
 async function checkBandComparesVotes(page: Page): Promise<void> {
   await show(page, ELECTION, VOTE_SWITCH);
-  await page.locator("[data-band]").getByText("Which vote wins at S1?").waitFor();
+  await page
+    .locator("[data-band]")
+    .getByText(en("stage.compare.title", { server: "S1" }))
+    .waitFor();
 }
 
 async function checkPiecesStayInPlace(page: Page): Promise<void> {
@@ -246,36 +244,41 @@ async function checkPiecesStayInPlace(page: Page): Promise<void> {
 
   await show(page, STALE_READ);
   const before = await places();
-  await page.getByRole("button", { name: "See as" }).click();
-  await page.getByRole("menu").getByText("Simple").click();
+  await page.getByRole("button", { name: en("viewpoint.label") }).click();
+  await page.getByRole("menu").getByText(en("level.simple")).click();
   expect(await page.locator("[data-item=s1]").textContent()).not.toContain("FOLLOWING");
-  await page.getByRole("button", { name: "See as" }).click();
-  await page.getByRole("menu").getByText("Protocol").click();
+  await page.getByRole("button", { name: en("viewpoint.label") }).click();
+  await page.getByRole("menu").getByText(en("level.protocol")).click();
   await page.locator("button[data-host=c1]").click();
   expect(await places()).toEqual(before);
 }
 
 async function checkCrashDuringWrite(page: Page): Promise<void> {
-  await page.getByRole("toolbar").getByRole("button", { name: "Write", exact: true }).click();
+  await page
+    .getByRole("toolbar")
+    .getByRole("button", { name: en("action.write"), exact: true })
+    .click();
   await until(page, "COMMIT is sent", ({ flights }) => flights.some((it) => it.kind === "COMMIT"));
   await page.evaluate(() => window.zablab.lab.edits.act("crash 3"));
   await until(page, "S3 is down", ({ servers }) => servers[2] === null);
 }
 
 async function checkViewOfOneServer(page: Page): Promise<void> {
-  await page.getByRole("button", { name: "See as…" }).click();
-  await page.getByRole("menuitemradio", { name: "What S2 knows" }).click();
-  await page.getByText(/^S3, LEADING, .* ago/).waitFor({ state: "attached" });
+  await page.getByRole("button", { name: en("viewpoint.label") }).click();
+  await page.getByRole("menuitemradio", { name: en("viewpoint.of", { host: "S2" }) }).click();
+  await page
+    .getByText(inOrder(/^S3, LEADING, /, en.like("stage.belief.age")))
+    .waitFor({ state: "attached" });
   expect(await page.locator("[data-known] [data-message]").count()).toBe(0);
-  const truth = page.getByRole("region", { name: "Actual state" });
+  const truth = page.getByRole("region", { name: en("viewpoint.truth") });
   expect(await truth.locator("[data-item=s3]").textContent()).toContain("DOWN");
-  expect(await axeFindings(page)).toEqual([]);
+  await expectAccessible(page);
 
   // axe does not report poor contrast over the stage, so the buttons need an opaque background.
-  const menu = page.getByRole("button", { name: "What S2 knows" });
+  const menu = page.getByRole("button", { name: en("viewpoint.of", { host: "S2" }) });
   const tools = page.locator(".tools", { has: menu });
   expect(await tools.evaluate((one) => getComputedStyle(one).backgroundColor)).toMatch(/^rgb\(/);
-  const label = menu.getByText("What S2 knows");
+  const label = menu.getByText(en("viewpoint.of", { host: "S2" }));
   expect(await label.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
 }
 

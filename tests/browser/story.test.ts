@@ -4,9 +4,10 @@ import { expect } from "vitest";
 
 import { addressOf } from "../../www/src/teach/playlist/playlist-format";
 import { runUntil } from "./clock";
-import { test } from "./fixtures";
-import { axeFindings, sideways, SIZES, waitFor } from "./harness";
+import { test, walkthrough } from "./fixtures";
+import { expectAccessible, sideways, SIZES, waitFor } from "./harness";
 import { button, saved } from "./reader";
+import { en, startingWith } from "./wording";
 
 const TOUR = "#/scenario/zab-in-ten-minutes";
 const SPLIT_BRAIN = "#/scenario/split-brain";
@@ -26,9 +27,9 @@ test("on a small phone, a clip can be paused, scrubbed and replayed", async ({ l
   const { page } = await lab.open({ route: `${TOUR}/sessions`, size });
   await reached(page, "sessions");
   const box = await pictureBox(page);
-  await button(page, "Write “a”").click();
+  await button(page, en("story.offer.write", { value: "a" })).click();
   await page.locator("[data-next-moment]:focus").waitFor();
-  await button(page, "Pause").click();
+  await button(page, en("story.pause")).click();
   expect(await page.locator("[data-moment]").count()).toBe(0);
   expect(await pictureBox(page)).toEqual(box);
 
@@ -37,22 +38,22 @@ test("on a small phone, a clip can be paused, scrubbed and replayed", async ({ l
   await page.locator("[data-scrubber]").press("ArrowLeft");
   expect(await caption(page).innerText()).toBe("S3 sends a PROPOSAL to both followers.");
   await page.locator("[data-message]").first().waitFor();
-  expect(await axeFindings(page)).toEqual([]);
+  await expectAccessible(page);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(size.width);
 
-  await button(page, "Play").click();
+  await button(page, en("story.play")).click();
   await watchTo(page, "proposed");
-  await button(page, "Replay").click();
-  await button(page, "Skip").click();
+  await button(page, en("story.replay")).click();
+  await button(page, en("story.skip")).click();
   await reached(page, "proposed");
 });
 
 test("a story remembers its speed", async ({ lab }) => {
   const { page } = await lab.open({ route: `${TOUR}/sessions` });
-  await button(page, "Speed 1×").click();
+  await button(page, en("story.speed", { speed: "1×" })).click();
   await page.getByRole("menuitemradio", { name: "2×" }).click();
   await page.reload();
-  await button(page, "Speed 2×").waitFor();
+  await button(page, en("story.speed", { speed: "2×" })).waitFor();
   expect(await page.evaluate(() => window.zablab.lab.speed)).toBe(2);
 });
 
@@ -60,11 +61,11 @@ test("with reduced motion, a screen reader hears the captions of the stills", as
   const { page } = await lab.open({ route: `${TOUR}/crashed`, calm: true });
   const status = page.locator("[data-story] [role=status]");
   await page.locator("[data-scrubber]").waitFor();
-  await button(page, "Step through").click();
+  await button(page, en("story.stills")).click();
   expect(await status.innerText()).toContain("S3 crashes.");
-  await button(page, "Next").click();
+  await button(page, en("story.next")).click();
   expect(await status.innerText()).toBe("S1 and S2 notice, and vote for themselves.");
-  await button(page, "Next").click();
+  await button(page, en("story.next")).click();
   await reached(page, "crashed");
 });
 
@@ -75,29 +76,29 @@ test("a story plays by keyboard, and continues after a look at the lab", async (
   await watchTo(page, "committed");
   expect(await page.title()).toBe("Zab in ten minutes · Zablab");
   expect(await page.locator("[data-band], .narration, footer").count()).toBe(0);
-  expect(await axeFindings(page)).toEqual([]);
+  await expectAccessible(page);
 
   const step = await position(page);
-  await button(page, "Look closer").click();
-  await button(page, "What if?").waitFor();
+  await button(page, en("story.lookCloser")).click();
+  await button(page, en("whatIf.title")).waitFor();
   expect(await position(page)).toBe(step);
   await page.keyboard.press("3");
   await page.keyboard.press("x");
-  await page.getByText("You have changed the run.").waitFor();
+  await page.getByText(en("playlist.diverged")).waitFor();
   await saved(page);
   await page.reload();
-  await button(page, "Back to the story").click();
+  await button(page, en("story.continue")).click();
   await reached(page, "committed");
 
-  await button(page, "Look closer").click();
-  await button(page, "Back to the story").waitFor();
+  await button(page, en("story.lookCloser")).click();
+  await button(page, en("story.continue")).waitFor();
   await page.evaluate(() => window.zablab.lab.player.stepBack());
   await page.goBack();
   await expect.poll(() => new URL(page.url()).hash).toBe(`${TOUR}/acknowledged`);
-  await button(page, "Present").click();
+  await button(page, en("header.present")).click();
   await page.keyboard.press("PageDown");
   await caption(page).waitFor();
-  await button(page, "Pause").click();
+  await button(page, en("story.pause")).click();
   await page.keyboard.press("PageDown");
   expect(await caption(page).innerText()).toContain("S3 sends COMMIT");
   await page.keyboard.press("PageDown");
@@ -106,32 +107,34 @@ test("a story plays by keyboard, and continues after a look at the lab", async (
   await reached(page, "acknowledged");
 });
 
-test("an outage names its source, and ends on two runs side by side", async ({ lab }) => {
+walkthrough("an outage names its source, and ends on two runs side by side", async ({ lab }) => {
   const { page } = await lab.open({ route: "#/scenario/juliet-pause/late", calm: true });
   const notes = page.locator("[data-story-notes]");
   const source = notes.getByRole("link", { name: "HBase Reference Guide" });
   expect(await source.getAttribute("href")).toBe("https://hbase.apache.org/book.html");
-  const method = await notes.getByRole("link", { name: "Method" }).getAttribute("href");
+  const method = await notes
+    .getByRole("link", { name: en("story.confirmed.method") })
+    .getAttribute("href");
 
   await page.locator("[data-next-moment]").click();
-  const original = page.getByRole("region", { name: "Without the fix" });
-  const fixed = page.getByRole("region", { name: "With the fix" });
+  const original = page.getByRole("region", { name: en("story.fix.without") });
+  const fixed = page.getByRole("region", { name: en("story.fix.with") });
   await original.getByText("A late edit is lost").waitFor();
   await fixed.getByText("refused", { exact: true }).waitFor();
   expect(new URL(page.url()).hash).toBe("#/scenario/juliet-pause/try");
-  expect(await axeFindings(page)).toEqual([]);
+  await expectAccessible(page);
   await page.getByRole("slider").press("Home");
   await fixed.getByText("refused", { exact: true }).waitFor({ state: "hidden" });
 
   await page.setViewportSize(SIZES.phone);
   await original.waitFor({ state: "hidden" });
-  await page.getByRole("tab", { name: "Without the fix" }).click();
+  await page.getByRole("tab", { name: en("story.fix.without") }).click();
   await original.waitFor();
-  await button(page, "Back").click();
+  await button(page, en("story.back")).click();
   await reached(page, "late");
 
   await page.evaluate((hash) => (window.location.hash = hash), `#${method?.split("#")[1]}`);
-  await page.getByRole("heading", { name: "Stories", level: 2 }).waitFor();
+  await page.getByRole("heading", { name: en("nav.stories"), level: 2 }).waitFor();
 });
 
 test("on a phone, Next alone leads through a story, its sweep and on", async ({ lab }) => {
@@ -147,13 +150,13 @@ test("on a phone, Next alone leads through a story, its sweep and on", async ({ 
     expect(await pictureBox(page)).toEqual(box);
   }
   expect(await page.locator("[data-story] [role=status]").innerText()).toContain(
-    "Can two leaders both commit? Answer: No.",
+    `Can two leaders both commit? ${en("lesson.answer", { answer: "No." })}`,
   );
 
   await next.tap();
   await page.locator("[data-sweep=done] [role=slider]").press("Home");
   await page
-    .locator("[data-sweep] li[aria-current=true]", { hasText: "1 The write takes effect" })
+    .locator("[data-sweep] li[aria-current=true]", { hasText: `1 ${en("why.outcome.applied")}` })
     .waitFor();
   expect(new URL(page.url()).hash).toBe(`${SPLIT_BRAIN}/try`);
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(size.height);
@@ -161,11 +164,13 @@ test("on a phone, Next alone leads through a story, its sweep and on", async ({ 
 
   await next.tap();
   await page.getByRole("region", { name: "Zab in ten minutes" }).waitFor();
-  await page.getByRole("link", { name: "Scenarios" }).click();
-  await page.getByText("A server comes back with a different log").waitFor();
-  await page.getByRole("button", { name: "Main menu Scenarios" }).click();
-  await page.getByRole("menuitem", { name: "Free play" }).click();
-  await button(page, "Scenario: Free play").waitFor();
+  await page.getByRole("link", { name: en("header.scenarios") }).click();
+  await page.getByText(en("gallery.row.returns")).waitFor();
+  await page
+    .getByRole("button", { name: `${en("header.menu")} ${en("header.scenarios")}` })
+    .click();
+  await page.getByRole("menuitem", { name: en("header.lab") }).click();
+  await button(page, en("scenario.label", { title: en("title.freePlay") })).waitFor();
 });
 
 test("a link shows the first screen before the simulator has loaded", async ({ lab }) => {
@@ -181,29 +186,29 @@ test("a link shows the first screen before the simulator has loaded", async ({ l
   await reached(page, "proposed");
 });
 
-test("a story's embed code opens its screen, and plays by itself", async ({ lab }) => {
+walkthrough("a story's embed code opens its screen, and plays by itself", async ({ lab }) => {
   const { page } = await lab.open({ route: `${TOUR}/acknowledged` });
   await reached(page, "acknowledged");
-  await button(page, "Share").click();
+  await button(page, en("header.share")).click();
   const code = await page.getByRole("dialog").getByRole("textbox").last().inputValue();
   await page.goto(/src="([^"]+)"/.exec(code)?.[1]?.replace("&amp;", "&") ?? "");
   await reached(page, "acknowledged");
-  await page.getByRole("button", { name: "Auto", pressed: true }).waitFor();
+  await page.getByRole("button", { name: en("story.autoplay"), pressed: true }).waitFor();
   await page.evaluate(() => window.zablab.lab.player.setSpeed(4));
   await reached(page, "committed");
-  await button(page, "Back").click();
-  await page.getByRole("button", { name: "Auto", pressed: false }).waitFor();
+  await button(page, en("story.back")).click();
+  await page.getByRole("button", { name: en("story.autoplay"), pressed: false }).waitFor();
 
-  await button(page, "Look closer").click();
-  await button(page, "Transcript").waitFor();
-  await button(page, "Back to the story").click();
+  await button(page, en("story.lookCloser")).click();
+  await button(page, en("embed.transcript")).waitFor();
+  await button(page, en("story.continue")).click();
   await page.locator("[data-moment]").waitFor();
 });
 
-test("a lecture and an assignment play a story in the same player", async ({ lab }) => {
+walkthrough("a lecture and an assignment play a story in the same player", async ({ lab }) => {
   const route = addressOf({ use: "lecture", title: "Partitions", items: ITEMS });
   const { page } = await lab.open({ route, calm: true });
-  await button(page, "Start").click();
+  await button(page, en("lecture.start")).click();
   await reached(page, "partitioned");
   await page.keyboard.press("PageDown");
   await reached(page, "proposed");
@@ -212,63 +217,74 @@ test("a lecture and an assignment play a story in the same player", async ({ lab
   );
   await page.reload();
   await reached(page, "proposed");
-  await page.getByRole("button", { name: /^Server 1/ }).waitFor();
   await page
-    .getByRole("list", { name: "The logs of all servers" })
+    .getByRole("button", { name: startingWith(en("stage.name.server", { sid: 1 })) })
+    .waitFor();
+  await page
+    .getByRole("list", { name: en("logs.title") })
     .getByText("1:4")
     .first()
     .waitFor({ state: "attached" });
 
   const homework = addressOf({ use: "assignment", title: "Homework", items: ITEMS });
   await page.evaluate((hash) => (window.location.hash = hash), homework);
-  await page.getByRole("textbox", { name: /Student id/ }).fill("007");
-  await page.getByRole("textbox", { name: /Name/ }).fill("Ada");
+  await page.getByRole("textbox", { name: en("assignment.id") }).fill("007");
+  await page.getByRole("textbox", { name: en("assignment.name") }).fill("Ada");
   await page.keyboard.press("Enter");
   await reached(page, "partitioned");
-  await button(page, "Next").click();
+  await button(page, en("story.next")).click();
   await reached(page, "proposed");
 });
 
-test("What if? opens from a story's sweep, and has a link, an embed and a lecture", async ({
-  lab,
-}) => {
-  const route = "#/scenario/crash-before-proposal/try";
-  const { page } = await lab.open({ route, calm: true });
-  const sweep = page.locator("[data-sweep=done]");
-  await sweep.filter({ hasText: "/a does not exist" }).waitFor();
-  await button(page, "Look closer").click();
-  await page.getByRole("tab", { name: "Space-time" }).waitFor();
-  expect(await page.getByRole("dialog").count()).toBe(0);
-  await page.goBack();
-  await sweep.waitFor();
-  await page.locator("header").getByRole("button", { name: "What if?" }).click();
-  await page.getByRole("dialog").getByRole("button", { name: "S2", exact: true }).click();
-  await page.getByRole("dialog").getByRole("button", { name: "Share" }).click();
+walkthrough(
+  "What if? opens from a story's sweep, and has a link, an embed and a lecture",
+  async ({ lab }) => {
+    const route = "#/scenario/crash-before-proposal/try";
+    const { page } = await lab.open({ route, calm: true });
+    const sweep = page.locator("[data-sweep=done]");
+    await sweep.filter({ hasText: en("why.outcome.absent", { path: "/a" }) }).waitFor();
+    await button(page, en("story.lookCloser")).click();
+    await page.getByRole("tab", { name: en("view.diagram") }).waitFor();
+    expect(await page.getByRole("dialog").count()).toBe(0);
+    await page.goBack();
+    await sweep.waitFor();
+    await page
+      .locator("header")
+      .getByRole("button", { name: en("whatIf.title") })
+      .click();
+    await page.getByRole("dialog").getByRole("button", { name: "S2", exact: true }).click();
+    await page
+      .getByRole("dialog")
+      .getByRole("button", { name: en("header.share") })
+      .click();
 
-  const dialog = page.getByRole("dialog", { name: "Share" });
-  const adding = (await dialog.getByRole("link").getAttribute("href")) ?? "";
-  const link = await dialog.getByRole("textbox").first().inputValue();
-  expect(adding).toContain(link.slice(link.indexOf("try=")));
-  const source = new URL(link).hash;
-  const lecture = addressOf({
-    use: "lecture",
-    title: "",
-    items: [{ is: "run", title: "", source }],
-  });
-  for (const address of [link, link.replace("#", "?embed#"), link.replace(source, lecture)]) {
-    await page.goto("about:blank");
-    await page.goto(address);
-    if (address.endsWith(lecture)) await button(page, "Start").click();
-    await sweep.locator("[data-handle]", { hasText: "Crash S2" }).waitFor();
-  }
-});
+    const dialog = page.getByRole("dialog", { name: en("header.share") });
+    const adding = (await dialog.getByRole("link").getAttribute("href")) ?? "";
+    const link = await dialog.getByRole("textbox").first().inputValue();
+    expect(adding).toContain(link.slice(link.indexOf("try=")));
+    const source = new URL(link).hash;
+    const lecture = addressOf({
+      use: "lecture",
+      title: "",
+      items: [{ is: "run", title: "", source }],
+    });
+    for (const address of [link, link.replace("#", "?embed#"), link.replace(source, lecture)]) {
+      await page.goto("about:blank");
+      await page.goto(address);
+      if (address.endsWith(lecture)) await button(page, en("lecture.start")).click();
+      await sweep
+        .locator("[data-handle]", { hasText: en("whatIf.label.crash", { server: "S2" }) })
+        .waitFor();
+    }
+  },
+);
 
 test("a term and a zxid explain themselves by mouse and keyboard", async ({ lab }) => {
   const { page } = await lab.open({ route: `${SPLIT_BRAIN}/proposed`, calm: true });
   const text = page.locator("[data-moment=proposed]");
   await text.getByRole("link", { name: "1:4" }).click();
   await page.getByRole("dialog", { name: "zxid" }).getByText("epoch:counter").waitFor();
-  await button(page, "Close").click();
+  await button(page, en("dialog.close")).click();
 
   await text.getByRole("link", { name: "quorum" }).press("Enter");
   await page.getByRole("dialog", { name: "quorum" }).getByText("Any majority").waitFor();
@@ -277,7 +293,7 @@ test("a term and a zxid explain themselves by mouse and keyboard", async ({ lab 
   await page.locator("[data-moment=proposed] [data-term=quorum]:focus").waitFor();
 });
 
-test("a term explains itself by touch, also in an embed and a lecture", async ({ lab }) => {
+walkthrough("a term explains itself by touch, also in an embed and a lecture", async ({ lab }) => {
   const route = `${SPLIT_BRAIN}/partitioned`;
   const { page } = await lab.open({ route, calm: true, size: SIZES.phone });
   const link = page.url();
@@ -285,11 +301,11 @@ test("a term explains itself by touch, also in an embed and a lecture", async ({
   for (const address of [link, link.replace("#", "?embed#"), link.replace(route, lecture)]) {
     await page.goto("about:blank");
     await page.goto(address);
-    if (address.endsWith(lecture)) await button(page, "Start").click();
+    if (address.endsWith(lecture)) await button(page, en("lecture.start")).click();
     await page.locator("[data-moment=partitioned] [data-term=partition]").tap();
     const glossary = page.getByRole("dialog", { name: "partition" }).getByRole("link");
     expect(await glossary.getAttribute("target")).toBe("_blank");
-    await button(page, "Close").tap();
+    await button(page, en("dialog.close")).tap();
     await reached(page, "partitioned");
   }
 });

@@ -5,6 +5,7 @@ import { runUntil } from "./clock";
 import { acting } from "./core";
 import { test } from "./fixtures";
 import { opened } from "./reader";
+import { en } from "./wording";
 
 /** Runs in the page. Returns by how many seconds S1's countdown exceeds the time that is left. */
 function excess(): number | null {
@@ -19,7 +20,9 @@ test("with reduced motion, a running countdown shows the time that is left", asy
   const { page, close } = await lab.open({ greeted: true, calm: true });
   await opened(page);
   await page.locator("button[data-host=s3]").click();
-  await acting(page, () => page.getByRole("button", { name: "Partition", exact: true }).click());
+  await acting(page, () =>
+    page.getByRole("button", { name: en("action.partition"), exact: true }).click(),
+  );
   await page.evaluate(() => window.zablab.lab.player.play());
 
   const excesses: number[] = [];

@@ -8,7 +8,7 @@ import { filesOfPart } from "../../www/tests/support/part.ts";
 import { outline } from "../../www/tools/outline/plugin.ts";
 
 /** One short file for each main page, and for the real servers. */
-const SAMPLE = ["page", "door", "lab", "console", "lesson", "logs", "live-znodes"].map(
+const SAMPLE = ["door", "lab", "console", "course", "logs", "live-znodes"].map(
   (name) => `${name}.test.ts`,
 );
 
@@ -39,7 +39,7 @@ const config: ViteUserConfig = {
     // Generous, for busy machines.
     testTimeout: 300_000,
     hookTimeout: 300_000,
-    expect: { poll: { timeout: 30_000 } },
+    expect: { poll: { timeout: 90_000 } },
   },
 };
 

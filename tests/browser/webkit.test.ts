@@ -4,10 +4,13 @@ import { pathToFileURL } from "node:url";
 
 import { expect, test as base } from "vitest";
 
+import { inTurn } from "../../www/tests/support/part";
+import { WALKTHROUGH_STRIDE } from "./fixtures";
 import { DIST, SIZES } from "./harness";
 import "./reader";
 import { serve } from "./server";
 import { type Session, startWebKit } from "./webdriver";
+import { en } from "./wording";
 
 const test = base
   // eslint-disable-next-line no-empty-pattern -- Vitest reads the dependencies from this parameter.
@@ -45,7 +48,8 @@ async function crashTheLeader(page: Session): Promise<void> {
   await expect.poll(() => settledRoles(page)).toEqual(["Following", "Leading", "Down"]);
 }
 
-test("a lesson runs from its first step to its end", async ({ page, url }) => {
+const LESSON = "a lesson runs from its first step to its end";
+test(LESSON, inTurn(LESSON, WALKTHROUGH_STRIDE), async ({ page, url }) => {
   await page.goto(`${url}#/lesson/leader-election`);
   const next =
     ".lesson:not([data-seeking]) :is([data-skip], [data-continue], [data-answer]:enabled)";
@@ -64,7 +68,7 @@ test("a lesson runs from its first step to its end", async ({ page, url }) => {
   await page.click("[data-host=s2]");
   await page.click("[data-action=crash]");
   await page.click("[data-skip]");
-  await page.waitForText("Task complete");
+  await page.waitForText(en("lesson.taskDone"));
   await continueTo("end");
   await page.waitFor("[data-exam]");
 });
@@ -74,7 +78,7 @@ test("a menu fits its items, and the lab elects a new leader after a crash", asy
   url,
 }) => {
   await page.goto(`${url}#/lab`);
-  await page.click("[aria-label=Faults]");
+  await page.click(`[aria-label="${en("actions.faults")}"]`);
   await page.waitFor("[role=menu] [role=menuitem]");
   const unusedHeight = await page.evaluate(() => {
     const menu = document.querySelector<HTMLElement>("[role=menu]");
@@ -84,12 +88,13 @@ test("a menu fits its items, and the lab elects a new leader after a crash", asy
     return offsetHeight - menu.scrollHeight;
   });
   expect(unusedHeight).toBeLessThan(16);
-  await page.click("[aria-label=Faults]");
+  await page.click(`[aria-label="${en("actions.faults")}"]`);
 
   await crashTheLeader(page);
 });
 
-test("zablab.html runs the lab from a disk", async ({ page }) => {
+const FROM_DISK = "zablab.html runs the lab from a disk";
+test(FROM_DISK, inTurn(FROM_DISK, WALKTHROUGH_STRIDE), async ({ page }) => {
   await page.goto(`${pathToFileURL(join(DIST, "zablab.html")).href}#/lab`);
   await crashTheLeader(page);
 });

@@ -1,12 +1,17 @@
 // The situation or the ending in the caption, and the way from "Why?" back to the faults.
 import { expect } from "vitest";
 
+import { thinned } from "../../www/tests/support/part";
+import { boxesOf, overlapsAmong } from "./boxes";
 import { prepare, SERVING } from "./core";
 import { test } from "./fixtures";
-import { axeFindings, SIZES } from "./harness";
+import { expectAccessible, SIZES } from "./harness";
 import { opened } from "./reader";
+import { en } from "./wording";
 
-test.for(["desktop", "phone"] as const)(
+const WRITE_LOST = en.like("step.ending.write", { host: "C1", op: "create /a" });
+
+test.for(thinned(["desktop", "phone"] as const, 2))(
   "a minority explains itself on a %s, and one click goes to the partition",
   async (size, { lab }) => {
     const { page, close } = await lab.open({ calm: true, greeted: true, size: SIZES[size] });
@@ -19,16 +24,22 @@ test.for(["desktop", "phone"] as const)(
       await lab.player.runUntilQuiet();
       return position;
     });
-    await page.locator(".narration", { hasText: "S2 has 1 of the 2 votes it needs" }).waitFor();
+    await page
+      .locator(".narration", {
+        hasText: en.like("step.wait.votes.missing", { servers: "S2", count: 1, need: 2 }),
+      })
+      .waitFor();
 
     await page.locator("[data-host=s2]").press("Enter");
-    await page.getByRole("button", { name: "Why?" }).press("Enter");
+    await page.getByRole("button", { name: en("why.title") }).press("Enter");
     await page.locator("[data-causes=done]").waitFor();
     expect(await page.locator("aside h2").count()).toBe(1);
-    await page.getByRole("button", { name: "What is S2 waiting for?" }).click();
-    const cause = page.getByRole("listitem").filter({ hasText: "S2 is cut off from S1 and S3." });
+    await page.getByRole("button", { name: en("why.selection", { host: "S2" }) }).click();
+    const cause = page
+      .getByRole("listitem")
+      .filter({ hasText: en.like("step.cause.partition", { host: "S2", servers: "S1 and S3" }) });
     await cause.waitFor();
-    expect(await axeFindings(page, { within: "aside" })).toEqual([]);
+    await expectAccessible(page, { within: "aside" });
     await cause.getByRole("button").click();
     await expect.poll(() => page.evaluate(() => window.zablab.lab.position)).toBe(position);
     await close();
@@ -46,11 +57,13 @@ test("a server selected during a crash keeps its actions, and the causes name th
     crash.click();
     document.querySelector<HTMLElement>("[data-host=s3]")?.click();
   });
-  await page.locator(".narration", { hasText: "S1 crashes" }).waitFor();
-  await page.getByRole("button", { name: "Why?" }).press("Enter");
+  await page.locator(".narration", { hasText: en.like("step.crashed", { host: "S1" }) }).waitFor();
+  await page.getByRole("button", { name: en("why.title") }).press("Enter");
   await page.locator("[data-causes=done]").waitFor();
-  await page.locator("aside h2", { hasText: "The ensemble has no quorum" }).waitFor();
-  expect(await page.getByRole("toolbar", { name: "Actions for S3" }).count()).toBe(1);
+  await page.locator("aside h2", { hasText: en.like("step.ending.noQuorum") }).waitFor();
+  expect(await page.getByRole("toolbar", { name: en("actions.for", { name: "S3" }) }).count()).toBe(
+    1,
+  );
   await close();
 });
 
@@ -68,47 +81,55 @@ const LOST_WRITE = [
   "advance 1s",
 ];
 
-test.for(["desktop", "phone"] as const)(
+test.for(thinned(["phone", "desktop"] as const, 2))(
   "a lost write shows its causes on a %s, and the keyboard runs without one",
   async (size, { lab }) => {
     const { page, close } = await lab.open({ calm: true, greeted: true, size: SIZES[size] });
     await opened(page);
     await prepare(page, ...LOST_WRITE);
-    const ending = page.locator("[data-ending]", { hasText: "C1's create /a is lost" });
+    const ending = page.locator("[data-ending]", { hasText: WRITE_LOST });
     const causes = page.locator("[data-cause]");
     await ending.waitFor();
     expect(await causes.count()).toBe(0);
-    await page.getByRole("button", { name: "Why?" }).click();
+    await page.getByRole("button", { name: en("why.title") }).click();
     await causes.nth(2).waitFor();
     await ending.waitFor();
     const numbers = await page.locator("footer [data-cause-number]").allInnerTexts();
     expect(numbers.sort()).toEqual(["1", "2", "3"]);
     const markBottom = await causes
       .first()
-      .getByText("Breaks an assumption")
+      .getByText(en("why.breaksAssumption"))
       .evaluate((mark) => mark.getBoundingClientRect().bottom);
     expect(markBottom).toBeLessThan(SIZES[size].height);
-    if (size === "desktop") await page.locator("footer", { hasText: "Crash S3" }).waitFor();
+    if (size === "desktop")
+      await page
+        .locator("footer", { hasText: en.like("timeline.action.crash", { target: "S3" }) })
+        .waitFor();
     expect(await page.locator("main").innerText()).not.toMatch(/\b(Z11|K6|L5)\b/);
-    expect(await axeFindings(page, { within: "aside" })).toEqual([]);
+    await expectAccessible(page, { within: "aside" });
 
     await causes.nth(1).getByRole("button").first().press("Enter");
-    await page.locator(".narration", { hasText: "S1 crashes" }).waitFor();
-    await page.getByRole("button", { name: "Back to the ending" }).press("Enter");
+    await page
+      .locator(".narration", { hasText: en.like("step.crashed", { host: "S1" }) })
+      .waitFor();
+    await page.getByRole("button", { name: en("why.return") }).press("Enter");
     await ending.waitFor();
 
-    await page.getByRole("button", { name: "Run without it: cause 1" }).press("Enter");
+    await page.getByRole("button", { name: en("why.without.label", { number: 1 }) }).press("Enter");
     const runs = page.locator("[data-paired-run]");
-    await runs.first().getByText("C1's create /a is lost").waitFor();
-    await runs.last().getByText("Without: S2's disk was wiped").waitFor();
+    await runs.first().getByText(WRITE_LOST).waitFor();
+    await runs
+      .last()
+      .getByText(en.like("why.without.name", { action: en("why.wipe", { hosts: "S2", count: 1 }) }))
+      .waitFor();
     await page.keyboard.press("End");
-    await page.getByRole("button", { name: "Play again" }).waitFor();
-    expect(await axeFindings(page, { within: "dialog" })).toEqual([]);
-    await page.getByRole("button", { name: "Back to the original" }).press("Enter");
+    await page.getByRole("button", { name: en("why.without.replay") }).waitFor();
+    await expectAccessible(page, { within: "dialog" });
+    await page.getByRole("button", { name: en("why.without.back") }).press("Enter");
 
     // The focus has returned to the cause's button.
     await page.keyboard.press("Enter");
-    await page.getByRole("button", { name: "Continue without it" }).press("Enter");
+    await page.getByRole("button", { name: en("why.without.continue") }).press("Enter");
     await ending.waitFor({ state: "detached" });
     await page.locator("aside").waitFor({ state: "detached" });
     await close();
@@ -131,15 +152,21 @@ test("a second harm has its own causes, and the client's fate is stated", async 
   const { page, close } = await lab.open({ calm: true, greeted: true, size: SIZES.desktop });
   await opened(page);
   await prepare(page, ...TWO_HARMS);
-  await page.getByRole("button", { name: "Why?" }).press("Enter");
+  await page.getByRole("button", { name: en("why.title") }).press("Enter");
   const cause = page.locator("[data-cause]");
-  await cause.filter({ hasText: "S1 and S3 crashed" }).waitFor();
-  await page.getByText("What became of the clients").click();
-  await page.locator("[data-fate]", { hasText: "C1 lost its session and ephemeral" }).waitFor();
-  expect(await axeFindings(page, { within: "aside" })).toEqual([]);
+  await cause.filter({ hasText: en.like("why.crash", { hosts: "S1 and S3" }) }).waitFor();
+  await page.getByText(en("why.clients")).click();
+  await page
+    .locator("[data-fate]", {
+      hasText: en.like("step.ending.fate.lost", { host: "C1", what: en("reason.has.ephemerals") }),
+    })
+    .waitFor();
+  await expectAccessible(page, { within: "aside" });
 
-  await page.getByRole("button", { name: /^Explain: .*\/master/ }).press("Enter");
-  await cause.filter({ hasText: "C1 was paused" }).waitFor();
+  await page
+    .getByRole("button", { name: en.like("why.harms.label", { harm: /.*\/master.*/ }) })
+    .press("Enter");
+  await cause.filter({ hasText: en.like("why.pause", { hosts: "C1" }) }).waitFor();
   await page.locator("aside h2:focus", { hasText: "/master" }).waitFor();
   await page.locator("[data-harm-kind=no-quorum]").waitFor();
   await close();
@@ -149,13 +176,19 @@ test("an outage has its history, and a click on a time goes there", async ({ lab
   const { page, close } = await lab.open({ calm: true, greeted: true, size: SIZES.desktop });
   await opened(page);
   await prepare(page, ...SERVING, "stall-requests 3", "advance 5s", "crash 1,3", "advance 5s");
-  await page.getByRole("button", { name: "Why?" }).press("Enter");
-  await page.locator("[data-cause]", { hasText: "S1 and S3 crashed" }).waitFor();
-  await page.locator("[data-comparison]", { hasText: "Without both: 0 s." }).waitFor();
-  const row = page.locator("[data-history] tr", { hasText: "S3 stops processing requests" });
+  await page.getByRole("button", { name: en("why.title") }).press("Enter");
+  await page
+    .locator("[data-cause]", { hasText: en.like("why.crash", { hosts: "S1 and S3" }) })
+    .waitFor();
+  await page
+    .locator("[data-comparison]", { hasText: en.like("why.compared", { reading: "0 s" }) })
+    .waitFor();
+  const row = page.locator("[data-history] tr", {
+    hasText: en.like("step.requests.stalled", { host: "S3" }),
+  });
   await row.getByRole("button").press("Enter");
-  await page.getByRole("button", { name: "Back to the ending" }).waitFor();
-  expect(await axeFindings(page, { within: "aside" })).toEqual([]);
+  await page.getByRole("button", { name: en("why.return") }).waitFor();
+  await expectAccessible(page, { within: "aside" });
   await close();
 });
 
@@ -164,12 +197,9 @@ test("a long ending takes its room from the stage", async ({ lab }) => {
   await opened(page);
   const faults = ["crash 4", "pause 5", "partition 1 from 2,3", "partition 2 from 3", "advance 2s"];
   await prepare(page, "given servers 5", "given established", ...faults);
-  await page.locator(".mechanism", { hasText: "split three ways" }).waitFor();
-  const overlap = (): Promise<number> =>
-    page.evaluate(() => {
-      const boxOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect();
-      return (boxOf(".board .view")?.bottom ?? Infinity) - (boxOf(".caption-bar")?.top ?? 0);
-    });
-  await expect.poll(overlap).toBeLessThanOrEqual(1);
+  await page.locator(".mechanism", { hasText: en.like("step.ending.sides.three") }).waitFor();
+  const panes = page.locator(".board .view, .caption-bar");
+  expect(await panes.count()).toBe(2);
+  await expect.poll(async () => overlapsAmong(await boxesOf(panes))).toEqual([]);
   await close();
 });

@@ -4,9 +4,15 @@ import { readFile } from "node:fs/promises";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
-import { test } from "./fixtures";
-import { axeFindings, picture, SIZES, waitFor } from "./harness";
+import { test, walkthrough } from "./fixtures";
+import { expectAccessible, picture, SIZES, waitFor } from "./harness";
 import { button, opened } from "./reader";
+import { en, inOrder, startingWith } from "./wording";
+
+const WRONG_ANSWER = inOrder(
+  en("exercise.wrong", { correct: "S2" }),
+  en("exercise.guess", { guess: "S1" }),
+);
 
 async function openTab(page: Page, url: string): Promise<Page> {
   const tab = await page.context().newPage();
@@ -35,39 +41,39 @@ test("an editor's draft and an exercise's answer are kept", async ({ lab }) => {
     calm: true,
     route: "#/learn/answers",
   });
-  await page.getByRole("link", { name: "Free play" }).click();
+  await page.getByRole("link", { name: en("header.lab") }).click();
   await opened(page);
-  await button(page, "Edit").click();
-  await page.getByLabel("Title").fill("Homework 3");
-  await page.getByLabel("Question").fill("Who wins?");
-  const zxid = page.getByLabel("S2 Last zxid");
+  await button(page, en("header.edit")).click();
+  await page.getByLabel(en("exercise.form.title")).fill("Homework 3");
+  await page.getByLabel(en("exercise.form.question")).fill("Who wins?");
+  const zxid = page.getByLabel(`S2 ${en("setup.zxid")}`);
   await zxid.fill("1:9");
   await page.goBack();
   await page.getByRole("dialog").waitFor({ state: "detached" });
   await waitFor(page, () => window.sessionStorage.getItem("zablab.draft")?.includes("1:9"));
   await page.goForward();
-  await button(page, "Edit").click();
-  await page.getByText("Your unfinished draft was restored.").waitFor();
-  await page.getByText("The simulator's answer: S2.").waitFor();
+  await button(page, en("header.edit")).click();
+  await page.getByText(en("drafts.restored")).waitFor();
+  await page.getByText(en("exercise.form.answer", { correct: "S2" })).waitFor();
   await reload(page);
-  await page.getByText("The simulator's answer: S2.").waitFor();
-  expect([await zxid.inputValue(), await page.getByLabel("Question").inputValue()]).toEqual([
-    "1:9",
-    "Who wins?",
-  ]);
-  await page.getByText("Other people cannot open links to this copy").waitFor();
+  await page.getByText(en("exercise.form.answer", { correct: "S2" })).waitFor();
+  expect([
+    await zxid.inputValue(),
+    await page.getByLabel(en("exercise.form.question")).inputValue(),
+  ]).toEqual(["1:9", "Who wins?"]);
+  await page.getByText(en("share.local")).waitFor();
   await picture(page, "work-draft");
 
-  await button(page, "Cancel").click();
-  await button(page, "Edit").click();
-  await expect.poll(() => page.getByLabel("Title").inputValue()).toBe("");
-  await button(page, "Drafts").click();
+  await button(page, en("dialog.cancel")).click();
+  await button(page, en("header.edit")).click();
+  await expect.poll(() => page.getByLabel(en("exercise.form.title")).inputValue()).toBe("");
+  await button(page, en("drafts.menu")).click();
   await picture(page, "work-drafts");
   await page.getByRole("menuitem", { name: "Homework 3" }).press("Enter");
-  await page.getByText("The simulator's answer: S2.").waitFor();
+  await page.getByText(en("exercise.form.answer", { correct: "S2" })).waitFor();
   await expect.poll(() => zxid.inputValue()).toBe("1:9");
-  const link = page.getByLabel("Exercise link");
-  const preview = page.getByRole("link", { name: "Preview as a student" });
+  const link = page.getByLabel(en("exercise.form.link"));
+  const preview = page.getByRole("link", { name: en("exercise.form.preview") });
   await expect
     .poll(async () => (await preview.getAttribute("href")) === (await link.inputValue()))
     .toBe(true);
@@ -75,7 +81,7 @@ test("an editor's draft and an exercise's answer are kept", async ({ lab }) => {
 
   const student = await openTab(page, url);
   const card = student.getByRole("region", { name: "Homework 3" });
-  const verdict = card.getByText("The answer is S2. You answered S1.");
+  const verdict = card.getByText(WRONG_ANSWER);
   await button(student, "S1").click();
   await verdict.waitFor();
   await student.evaluate(() => window.zablab.lab.edits.act("crash 1"));
@@ -83,13 +89,13 @@ test("an editor's draft and an exercise's answer are kept", async ({ lab }) => {
   await reload(student);
   await verdict.waitFor();
   await card.getByRole("listitem").first().waitFor();
-  await student.getByRole("link", { name: "Course" }).click();
-  await student.getByRole("link", { name: "Summary" }).waitFor();
+  await student.getByRole("link", { name: en("header.course") }).click();
+  await student.getByRole("link", { name: en("next.summary") }).waitFor();
   await student.goBack();
   await verdict.waitFor();
   await waitFor(student, () => window.zablab.lab.canUndo);
-  await button(student, "Start over").click();
-  await button(student, "Show my first answer").waitFor();
+  await button(student, en("exercise.again")).click();
+  await button(student, en("exercise.showFirst")).waitFor();
   // At 200 % zoom, Play stays in the window and the card shows all its buttons.
   await student.setViewportSize({ width: 683, height: 340 });
   const play = student.locator("footer button").first();
@@ -100,61 +106,69 @@ test("an editor's draft and an exercise's answer are kept", async ({ lab }) => {
   await picture(student, "work-exercise-again");
   await student.setViewportSize(SIZES.desktop);
   await card.getByRole("button", { name: "S2", exact: true }).click();
-  await card.getByText("Correct: S2. Your first answer was S1.").waitFor();
+  await card
+    .getByText(
+      inOrder(en("exercise.right", { correct: "S2" }), en("exercise.first", { guess: "S1" })),
+    )
+    .waitFor();
   await picture(student, "work-exercise");
 
-  await button(student, "Share").click();
+  await button(student, en("header.share")).click();
   const saving = student.waitForEvent("download");
-  await button(student, "Transcript").click();
+  await button(student, en("share.transcript")).click();
   const file = await saving;
   expect(file.suggestedFilename()).toBe("Homework-3-transcript.txt");
   expect(await readFile(await file.path(), "utf8")).toContain("\nHomework 3\nWho wins?\n");
 
   await student.keyboard.press("Escape");
-  await card.getByRole("link", { name: "Hand in" }).click();
-  await student.getByLabel("Student id").fill("1");
+  await card.getByRole("link", { name: en("exercise.handIn") }).click();
+  await student.getByLabel(en("assignment.id")).fill("1");
   await student.keyboard.press("Enter");
-  await student.getByText("Your first answer: S1 (0 of 1 point)").waitFor();
+  await student.getByText(en("assignment.result", { given: "S1", points: 0, count: 1 })).waitFor();
   await student.locator("[data-host=s3]:visible").first().click();
-  await student.getByRole("button", { name: /^Crash/ }).click();
-  await button(student, "Return to the original").waitFor();
+  await student.getByRole("button", { name: startingWith(en("action.crash")) }).click();
+  await button(student, en("playlist.original")).waitFor();
 });
 
-test("a link keeps its title and view, and two tabs keep both their settings", async ({ lab }) => {
-  const { page } = await lab.open({ calm: true, route: "#/lab" });
-  await opened(page);
-  await page.getByRole("tab", { name: "Logs" }).click();
-  await button(page, "Share").click();
-  await page.getByLabel("Title").fill("第3讲 <b>&");
-  const link = page.getByLabel("Link to this step");
-  await expect.poll(() => link.inputValue()).toContain("view=logs");
-  await picture(page, "work-share");
-  const other = await openTab(page, `${await link.inputValue()}。`);
-  await page.keyboard.press("Escape");
-  const expectShared = async (): Promise<void> => {
-    await other.locator("header").getByText("第3讲 <b>&").waitFor();
-    await other.getByRole("tab", { name: "Logs", selected: true }).waitFor();
-  };
-  await expectShared();
+walkthrough(
+  "a link keeps its title and view, and two tabs keep both their settings",
+  async ({ lab }) => {
+    const { page } = await lab.open({ calm: true, route: "#/lab" });
+    await opened(page);
+    await page.getByRole("tab", { name: en("view.logs") }).click();
+    await button(page, en("header.share")).click();
+    await page.getByLabel(en("exercise.form.title")).fill("第3讲 <b>&");
+    const link = page.getByLabel(en("share.link"));
+    await expect.poll(() => link.inputValue()).toContain("view=logs");
+    await picture(page, "work-share");
+    const other = await openTab(page, `${await link.inputValue()}。`);
+    await page.keyboard.press("Escape");
+    const expectShared = async (): Promise<void> => {
+      await other.locator("header").getByText("第3讲 <b>&").waitFor();
+      await other.getByRole("tab", { name: en("view.logs"), selected: true }).waitFor();
+    };
+    await expectShared();
 
-  for (const [tab, choice] of [
-    [page, "Dark"],
-    [other, "Larger"],
-  ] as const) {
-    await button(tab, "Settings").click();
-    await button(tab, choice).click();
-  }
-  await waitFor(other, () => window.sessionStorage.getItem("zablab.run"));
-  await reload(other);
-  await expectShared();
-  expect(await other.evaluate(() => ({ ...document.documentElement.dataset }))).toMatchObject({
-    theme: "dark",
-    textSize: "larger",
-  });
-});
+    for (const [tab, choice] of [
+      [page, en("theme.dark")],
+      [other, en("textSize.larger")],
+    ] as const) {
+      await button(tab, en("settings.title")).click();
+      await button(tab, choice).click();
+    }
+    await waitFor(other, () => window.sessionStorage.getItem("zablab.run"));
+    await reload(other);
+    await expectShared();
+    expect(await other.evaluate(() => ({ ...document.documentElement.dataset }))).toMatchObject({
+      theme: "dark",
+      textSize: "larger",
+    });
+  },
+);
 
-test("a challenge's attempt and a lesson's answer are kept", async ({ lab }) => {
+walkthrough("a challenge's attempt and a lesson's answer are kept", async ({ lab }) => {
   const { page } = await lab.open({
+    hurried: true,
     calm: true,
     route: "#/challenge/ack-before-fsync",
   });
@@ -182,6 +196,7 @@ test("a challenge's attempt and a lesson's answer are kept", async ({ lab }) => 
 
 test("Review starts with a weak topic, and counts each problem once", async ({ lab }) => {
   const { page } = await lab.open({
+    hurried: true,
     calm: true,
     route: "#/learn/practice",
   });
@@ -196,15 +211,18 @@ test("Review starts with a weak topic, and counts each problem once", async ({ l
     await other.locator("[data-choice]").first().click();
     await other.locator("[data-next]").click();
   }
-  await page.locator("[data-level=weak] [data-topic=voter]").getByText("0 of 1 solved").waitFor();
+  await page
+    .locator("[data-level=weak] [data-topic=voter]")
+    .getByText(en("practice.score", { correct: 0, tries: 1 }))
+    .waitFor();
   await picture(page, "practice-overview");
 
-  await page.getByRole("link", { name: "Start a review" }).press("Enter");
+  await page.getByRole("link", { name: en("practice.all") }).press("Enter");
   await page.locator("[data-drill=voter]").waitFor();
   await picture(page, "practice-drill");
   await page.evaluate(() => (window.location.hash = "#/learn/practice/using/watches/1"));
   await page.locator("[data-answer]").first().waitFor();
-  expect(await axeFindings(page)).toEqual([]);
+  await expectAccessible(page);
   await picture(page, "practice-question");
   await page.locator("[data-answer]").first().press("Enter");
   const verdict = await verdictOf(page);
@@ -227,16 +245,18 @@ test("the last run survives its tab, and Edit has all of it", async ({ lab }) =>
 
   const tab = await openTab(page, page.url());
   await opened(tab);
-  await tab.getByRole("button", { name: /Free play/ }).click();
-  await tab.getByRole("menuitem", { name: "Back to the previous run" }).click();
+  await tab
+    .getByRole("button", { name: en("scenario.label", { title: en("title.freePlay") }) })
+    .click();
+  await tab.getByRole("menuitem", { name: en("scenario.previous") }).click();
   await waitFor(tab, () => window.zablab.lab.canUndo);
-  await button(tab, "Edit").click();
+  await button(tab, en("header.edit")).click();
   await tab.getByRole("dialog").getByText("crash 2").first().waitFor();
 });
 
 test("a double click makes one draft", async ({ lab }) => {
   const { page } = await lab.open({ calm: true, route: "#/learn/teach" });
-  await button(page, "Copy and edit").first().dblclick();
+  await button(page, en("playlist.copy")).first().dblclick();
   await page.waitForURL(/teach\/edit/);
   const keys = await page.evaluate(() => Object.keys(window.localStorage));
   expect(keys.filter((key) => key.startsWith("zablab.playlist.draft."))).toHaveLength(1);

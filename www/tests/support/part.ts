@@ -1,6 +1,7 @@
 // `cargo xtask test` runs a sample of the page's tests, and `cargo xtask test rest` the others.
 // Both shorten the long sweeps. Vitest by itself runs everything, as `cargo xtask test all` does.
 // No other file may select tests, which `cargo xtask tidy` checks.
+import { crc32 } from "node:zlib";
 
 type Files = { include: string[]; exclude: string[] };
 
@@ -31,6 +32,11 @@ export function sweepOf<Extent>({ short, whole }: { short: Extent; whole: Extent
 export function thinned<Case>(cases: readonly Case[], stride: number): readonly Case[] {
   const first = ROTATION % Math.min(stride, cases.length);
   return sweepOf({ short: cases.filter((_, index) => index % stride === first), whole: cases });
+}
+
+/** Returns the options of a test that CI runs for one in every `stride` commits, by its name. */
+export function inTurn(name: string, stride: number): { skip: boolean } {
+  return { skip: PART !== "whole" && crc32(name) % stride !== ROTATION % stride };
 }
 
 /**
