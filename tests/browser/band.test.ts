@@ -18,6 +18,7 @@ const FRAMES_PER_ACTION = 40;
 const TALLIES = ["votes", "anyVotes", "reports", "promises", "synced", "acks"] as const;
 /** Sources of the patterns that `disagreements` looks for. It replaces their words in capitals. */
 const PATTERNS = {
+  down: en("stage.server.down").toUpperCase(),
   committed: en.like("stage.committed", { zxid: "ZXID" }).source,
   lastElection: en.like("band.lastElection").source,
   tally: anyOf(...TALLIES.map((of) => en.like(`stage.tally.${of}`, { server: "SERVER" }))).source,
@@ -44,9 +45,11 @@ function disagreements(patterns: typeof PATTERNS): string[] {
   if (at !== String(picture.narrated?.position)) found.push(`the caption is at step ${at}`);
   for (const { sid, up, log } of picture.servers) {
     // In a crowded cell of a larger ring, only the shape of the piece says the role.
-    const hasRoleWord = /LOOKING|FOLLOWING|LEADING|DOWN/.test(textOf(`[data-item=s${sid}]`));
+    const hasRoleWord = new RegExp(`LOOKING|FOLLOWING|LEADING|${patterns.down}`).test(
+      textOf(`[data-item=s${sid}]`),
+    );
     if (hasRoleWord || picture.servers.length <= 3)
-      expectIn(`[data-item=s${sid}]`, up?.role.toUpperCase() ?? "DOWN");
+      expectIn(`[data-item=s${sid}]`, up?.role.toUpperCase() ?? patterns.down);
     if (up?.role === "Looking" && up.vote) expectIn(`[data-item=s${sid}]`, `S${up.vote.leader}`);
     const last = log.at(-1)?.zxid;
     if (last?.counter) expectIn(`[data-row=s${sid}]`, `${last.epoch}:${last.counter}`);

@@ -116,7 +116,7 @@ walkthrough(
     await button(
       page,
       en.like("timeline.branch.menu", {
-        name: en.like("timeline.action.isolate", { target: "S2" }),
+        name: en.like("timeline.action.partition", { target: "S2" }),
       }),
     ).waitFor();
     await press("]");
@@ -333,7 +333,7 @@ test("a phone offers the same actions in Chinese, beside the selection and on sc
 
   await page.evaluate(() => window.zablab.lab.select(null));
   await button(page, zh("actions.faults.count", { count: 1 })).tap();
-  await menuItem(page, zh("faults.all")).tap();
+  await menuItem(page, zh("action.allFaults")).tap();
   await page.locator("[data-fault=SlowDisk]").tap();
   expect(await page.locator("dialog code").innerText()).toBe("slow-disk 1 500ms");
   await expectAccessible(page, { within: "dialog" });

@@ -7,7 +7,7 @@ import { expect } from "vitest";
 import { thinned } from "../../www/tests/support/part";
 import { test } from "./fixtures";
 import { expectAccessible, picture, sideways, SIZES } from "./harness";
-import { anyOf, en, inAnyLanguage, inOrder } from "./wording";
+import { anyOf, en, inAnyLanguage, inOrder, zh } from "./wording";
 
 const S2_SILENT = en.like("finding.leader-timed-out.title", { leader: "S2" });
 

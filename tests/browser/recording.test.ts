@@ -9,7 +9,7 @@ import { card, type Ensemble, startEnsemble } from "./ensemble";
 import { test } from "./fixtures";
 import { expectAccessible, picture, waitFor } from "./harness";
 import { download, drop, openPanel, opened } from "./reader";
-import { anyOf, en } from "./wording";
+import { anyOf, en, inOrder, startingWith } from "./wording";
 
 declare global {
   interface Window {
@@ -50,7 +50,10 @@ test("the last election plays on the stage", async ({ lab }) => {
   const { page } = await lab.open(ensemble.live);
   await page.locator("button[data-host=s1]").click();
   await press(page, en("recording.replay.election.label"));
-  await page.locator('[aria-label^="Server "][aria-label*="LOOKING"]').first().waitFor();
+  await page
+    .getByLabel(inOrder(startingWith(en.like("stage.name.server")), "LOOKING"))
+    .first()
+    .waitFor();
   // The actions of a server that stayed selected would cover the replay.
   expect(await page.getByRole("button", { name: en("action.crash"), exact: true }).count()).toBe(0);
 });
@@ -94,7 +97,7 @@ test("a real write and election are replayed, branched, saved and reopened", asy
   await press(page, en("recording.replay.write.label"));
   await banner(page, en.like("recording.past.seconds"));
   expect(await caption(page)).toMatch(
-    en.like("step.client.asks", { host: "C1", op: /create \/secret-path.*/ }),
+    en.like("step.client.asks", { host: "C1", op: `${en("op.1")} /secret-path` }),
   );
   await stepTo(page, en.family("step.committed", { zxid: "1:2" }));
   await page.getByRole("button", { name: en("recording.replay.election.label") }).waitFor();

@@ -7,6 +7,7 @@ import { expect } from "vitest";
 import { test } from "./fixtures";
 import { waitFor } from "./harness";
 import { state } from "./reader";
+import { en } from "./wording";
 
 type Entries = Record<string, string>;
 const RELEASED = JSON.parse(
@@ -16,7 +17,9 @@ const RELEASED = JSON.parse(
 async function expectCrashedLeader(page: Page): Promise<void> {
   // A link shows its first step while it loads.
   await page.locator("[data-item=s4]").getByText("FOLLOWING").waitFor();
-  expect(await page.locator("[data-item=s5]").textContent()).toMatch(/DOWNepoch 1/);
+  expect(await page.locator("[data-item=s5]").textContent()).toContain(
+    `${en("stage.server.down").toUpperCase()}epoch 1`,
+  );
 }
 
 test("the stored runs and settings of 3e6f5fc are restored", async ({ lab }) => {

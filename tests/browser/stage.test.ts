@@ -271,7 +271,9 @@ async function checkViewOfOneServer(page: Page): Promise<void> {
     .waitFor({ state: "attached" });
   expect(await page.locator("[data-known] [data-message]").count()).toBe(0);
   const truth = page.getByRole("region", { name: en("viewpoint.truth") });
-  expect(await truth.locator("[data-item=s3]").textContent()).toContain("DOWN");
+  expect(await truth.locator("[data-item=s3]").textContent()).toContain(
+    en("stage.server.down").toUpperCase(),
+  );
   await expectAccessible(page);
 
   // axe does not report poor contrast over the stage, so the buttons need an opaque background.
