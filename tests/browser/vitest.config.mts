@@ -8,7 +8,7 @@ import { filesOfPart } from "../../www/tests/support/part.ts";
 import { outline } from "../../www/tools/outline/plugin.ts";
 
 /** One short file for each main page, and for the real servers. */
-const SAMPLE = ["door", "lab", "console", "course", "logs", "live-znodes"].map(
+const SAMPLE = ["door", "lab", "console", "quorum", "logs", "live-znodes"].map(
   (name) => `${name}.test.ts`,
 );
 
