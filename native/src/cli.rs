@@ -10,6 +10,7 @@ use crate::common::failure::Failure;
 use crate::ensemble::{explore, fault, up};
 use crate::server::script_variables::ConfigArgs;
 use crate::server::{self, ServeArgs};
+use crate::tools::survey::status;
 use crate::tools::{bench, control, dump, purge, shell};
 
 const OVERVIEW: Overview = Overview {
@@ -55,8 +56,9 @@ enum Command {
     Stop(ConfigArgs),
     /// Stop the server and start it again.
     Restart(ConfigArgs),
-    /// Print the server's mode, or the reason it would fail to start.
-    Status(ConfigArgs),
+    /// Print the state of an ensemble's servers, or the mode of the server on this host.
+    #[command(after_help = status::HELP)]
+    Status(status::StatusArgs),
     /// Print the command that runs the server in the foreground.
     PrintCmd(ConfigArgs),
     /// Run a local ensemble until interrupted, or for the duration of a command.
@@ -105,7 +107,7 @@ pub fn run(cli: Cli) -> Result<(), Failure> {
         Command::Start(args) => control::start(&args.path()?, cli.log),
         Command::Stop(args) => control::stop(&args.path()?),
         Command::Restart(args) => control::restart(&args.path()?, cli.log),
-        Command::Status(args) => control::status(&args.path()?),
+        Command::Status(args) => status::status(args),
         Command::PrintCmd(args) => control::print_command(&args.path()?),
         Command::Up(args) => up::up(&args, cli.log),
         Command::Fault(args) => fault::fault(&args),

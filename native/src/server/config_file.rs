@@ -18,7 +18,7 @@ use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 
 use zablab_core::config::{
-    ConfigError, ConfigLoadError, DataConfig, DynamicConfig, HostPort, ServerConfig, Sources,
+    ConfigError, ConfigLoadError, DataConfig, DynamicConfig, Ensemble, HostPort, ServerConfig, Sources,
     dynamic, encoding,
 };
 
@@ -163,6 +163,17 @@ pub fn load_data_config(path: &Path) -> Result<DataConfig, Failure> {
     let zoo_cfg = text::read(path).map_err(|error| config_error(path, error))?;
     let (options, _) = java_options::server_options(path);
     DataConfig::read(&zoo_cfg, &options).map_err(|error| config_error(path, error))
+}
+
+/// Loads the members from the dynamic configuration file, if the `zoo.cfg` at `path` names one.
+///
+/// # Errors
+/// Fails if that file is unreadable or invalid.
+pub fn load_dynamic_members(path: &Path, zoo_cfg: &str) -> Result<Option<Ensemble>, Failure> {
+    let named = dynamic::dynamic_file_path(zoo_cfg).map_err(|error| config_error(path, error))?;
+    let Some(named) = named else { return Ok(None) };
+    let names = links::chain(path).map_err(|error| config_error(path, error))?;
+    Ok(read_dynamic_files(&names, Some(&named))?.map(|dynamic| dynamic.current))
 }
 
 /// Reads the dynamic configuration file that `zoo.cfg` names, and the file with the proposed

@@ -3,6 +3,7 @@
 //! | Module | Commands | Replaces |
 //! | --- | --- | --- |
 //! | [`control`] | `start`, `stop`, `restart`, `status`, `print-cmd` | `zkServer.sh` |
+//! | [`survey`] | `status` with a list of servers | |
 //! | [`purge`] | `purge` | `zkCleanup.sh` |
 //! | [`dump`] | `dump` | `zkTxnLogToolkit.sh`, `zkSnapShotToolkit.sh` |
 //! | [`shell`] | `cli` | `zkCli.sh` |
@@ -14,3 +15,4 @@ mod data_dir;
 pub mod dump;
 pub mod purge;
 pub mod shell;
+pub mod survey;

@@ -11,6 +11,7 @@ use std::fmt::{self, Write};
 use serde_json::Value;
 use zablab_core::config::{PeerRole, Whitelist};
 
+use super::client::NOT_WHITELISTED;
 use super::{environment, metrics};
 use crate::common::version::full_version;
 use crate::server::status::{NOT_SERVING, Status, StatusQuery};
@@ -90,7 +91,7 @@ pub enum Dispatch {
 pub fn resolve_command(word: [u8; 4], whitelist: &Whitelist) -> Dispatch {
     let name = String::from_utf8_lossy(&word);
     if !whitelist.allows(&name) {
-        let text = format!("{name} is not executed because it is not in the whitelist.\n");
+        let text = format!("{name} {NOT_WHITELISTED}\n");
         return Dispatch::Text(text);
     }
     match &word {

@@ -1,7 +1,5 @@
 //! The arguments of `zablab cli`, including the single-dash options of `zkCli.sh`.
 
-use std::path::PathBuf;
-use std::sync::Arc;
 use std::time::Duration;
 
 use clap::Args;
@@ -9,10 +7,9 @@ use zablab_core::client::ConnectString;
 
 use super::ShellOptions;
 use super::connection::SessionOptions;
+use super::security::SecurityArgs;
 use crate::common::default_servers::default_servers;
 use crate::common::session_timeout;
-use crate::server::config_file;
-use crate::server::net::{ClientFiles, Connector};
 
 const ZK_CLI_OPTIONS: [&str; 5] =
     ["-server", "-timeout", "-r", "-waitforconnection", "-client-configuration"];
@@ -51,28 +48,12 @@ pub struct ClientArgs {
     /// Print JSON.
     #[arg(long)]
     pub json: bool,
-    /// Connect with TLS and verify the server's certificate against --ca.
-    #[arg(long, requires = "ca")]
-    pub tls: bool,
-    /// Trusted CA certificates, in PEM format.
-    #[arg(long, value_name = "FILE", requires = "tls")]
-    pub ca: Option<PathBuf>,
-    /// Client certificate in PEM format, optionally with its private key.
-    #[arg(long, value_name = "FILE", requires = "tls")]
-    pub cert: Option<PathBuf>,
-    /// Private key for --cert, if it is in a separate file.
-    #[arg(long, value_name = "FILE", requires = "cert")]
-    pub key: Option<PathBuf>,
     /// Wait up to the session timeout for a connection instead of failing after trying each server
     /// once.
     #[arg(long)]
     pub wait_for_connection: bool,
-    /// Java client properties file, for zookeeper.client.secure and zookeeper.ssl.*.
-    #[arg(long, value_name = "FILE")]
-    pub client_configuration: Option<PathBuf>,
-    /// Directory that contains zookeeper-env.sh and java.env. Default: $ZOOCFGDIR.
-    #[arg(long, value_name = "DIR")]
-    pub config: Option<PathBuf>,
+    #[command(flatten)]
+    pub security: SecurityArgs,
     /// A zkCli.sh command and its arguments.
     #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
     pub command: Vec<String>,
@@ -83,24 +64,15 @@ impl ClientArgs {
     pub(super) fn into_options(mut self) -> Result<ShellOptions, String> {
         self.take_zk_cli_options()?;
 
-        // `--ca` is only accepted together with `--tls`.
-        let files = self.ca.map(|ca| ClientFiles { ca, cert: self.cert, key: self.key });
-        let properties = self.client_configuration.as_deref();
-        let security = config_file::client::load(self.config, properties, files.is_some())?;
-        let connector = match (&files, &security.tls) {
-            (Some(files), _) => Some(Connector::load(files)?),
-            (None, Some(tls)) => Some(Connector::from_properties(tls)?),
-            (None, None) => None,
-        };
-
+        let security = self.security.load()?;
         let server = self.server.map_or_else(default_servers, Ok)?;
         let session = SessionOptions {
             hosts: ConnectString::parse(&server).map_err(|error| error.to_string())?,
             timeout_ms: session_timeout::to_millis(self.timeout).unsigned_abs(),
             read_only: self.read_only,
+            refuses_writes: false,
             wait_for_connection: self.wait_for_connection,
-            tls: connector.map(Arc::new),
-            login: security.login.map(Arc::new),
+            security,
         };
         Ok(ShellOptions { server, session, json: self.json, words: self.command })
     }
@@ -119,7 +91,7 @@ impl ClientArgs {
                 }
                 "-client-configuration" => {
                     let file = words.next().ok_or("-client-configuration requires a file")?;
-                    self.client_configuration = Some(file.into());
+                    self.security.client_configuration = Some(file.into());
                 }
                 "-r" => self.read_only = true,
                 _ => self.wait_for_connection = true,

@@ -6,7 +6,6 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::hash::{BuildHasher, Hasher, RandomState};
 use std::io;
-use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::{Bytes, BytesMut};
@@ -17,15 +16,17 @@ use tracing::{debug, warn};
 use zablab_core::client::{
     CallError, CallId, ConnectString, Effect, Input, Session, SessionState, Settings, WatchView,
 };
-use zablab_core::config::{HostPort, Login};
+use zablab_core::config::HostPort;
 use zablab_core::process::{Output, Process};
 use zablab_core::types::{ConnId, MonoTime, Now, Path, WallMs, Zxid};
-use zablab_core::wire::client::{EventType, Request, Response, WatcherType};
+use zablab_core::wire::client::{ErrorCode, EventType, Request, Response, WatcherType};
 use zablab_core::zkcli::{CliSession, Root};
 
 use super::handshake::{self, HandshakeError};
+use super::security::Security;
 use crate::common::text;
-use crate::server::net::{Connector, Stream, open};
+use crate::server::admin::client::start_tls;
+use crate::server::net::{Stream, open};
 
 /// The size of the read buffer.
 const READ_CHUNK: usize = 64 * 1024;
@@ -43,13 +44,13 @@ pub struct SessionOptions {
     pub timeout_ms: u32,
     /// Whether a read-only server is acceptable.
     pub read_only: bool,
+    /// Whether only reads are sent. Any other call fails as on a read-only server.
+    pub refuses_writes: bool,
     /// Whether calls wait up to the session timeout for a connection, instead of failing after each
     /// server was tried once.
     pub wait_for_connection: bool,
-    /// The TLS connector, if TLS is enabled.
-    pub tls: Option<Arc<Connector>>,
-    /// The SASL credentials that each connection logs in with.
-    pub login: Option<Arc<Login>>,
+    /// The TLS settings and the credentials.
+    pub security: Security,
 }
 
 /// An asynchronous notification from the session.
@@ -68,6 +69,8 @@ pub enum Notification {
     },
     /// The session state changed.
     State(SessionState),
+    /// A server refused the credentials, for this reason. The session then ends.
+    LoginFailed(String),
 }
 
 /// The origin of a call. The shell and the page's tree browser share a session, and each handles
@@ -97,6 +100,7 @@ pub struct Connection {
     requests: mpsc::UnboundedSender<DriverRequest>,
     state: watch::Receiver<SessionState>,
     chroot: String,
+    refuses_writes: bool,
 }
 
 type ReplySender = oneshot::Sender<Result<Response, CallError>>;
@@ -150,8 +154,7 @@ impl Connection {
         let driver = Driver {
             session: Session::new(settings, random_seed()).with_chroot(hosts.chroot),
             servers: hosts.servers,
-            tls: options.tls,
-            login: options.login,
+            security: options.security,
             last_errors: BTreeMap::new(),
             wait: if options.wait_for_connection { Some(timeout) } else { None },
             began: Instant::now(),
@@ -166,7 +169,7 @@ impl Connection {
         };
 
         tokio::spawn(driver.run(request_rx, socket_event_rx));
-        Connection { requests, state, chroot }
+        Connection { requests, state, chroot, refuses_writes: options.refuses_writes }
     }
 
     /// Returns the state of the session.
@@ -200,6 +203,10 @@ impl Connection {
         root: Root,
         request: Request,
     ) -> Result<Response, CallError> {
+        if self.refuses_writes && !is_read(&request) {
+            return Err(CallError::Refused { code: ErrorCode::NotReadOnly.to_wire() });
+        }
+
         let call = Call { caller, request, unrooted: root == Root::Server };
         let (answer, answered) = oneshot::channel();
         // The task runs for as long as this handle exists.
@@ -248,6 +255,27 @@ impl CliSession for Connection {
     }
 }
 
+/// Lists the reads instead of the writes, so that a new kind of request is refused.
+fn is_read(request: &Request) -> bool {
+    matches!(
+        request,
+        Request::Exists { .. }
+            | Request::GetData { .. }
+            | Request::GetAcl { .. }
+            | Request::GetChildren { .. }
+            | Request::GetChildren2 { .. }
+            | Request::GetEphemerals { .. }
+            | Request::GetAllChildrenNumber { .. }
+            | Request::MultiRead(_)
+            | Request::WhoAmI
+            | Request::Auth(_)
+            | Request::Sync { .. }
+            | Request::AddWatch { .. }
+            | Request::CheckWatches { .. }
+            | Request::RemoveWatches { .. }
+    )
+}
+
 fn random_seed() -> u64 {
     RandomState::new().build_hasher().finish()
 }
@@ -293,8 +321,7 @@ enum GiveUp {
 struct Driver {
     session: Session,
     servers: Vec<HostPort>,
-    tls: Option<Arc<Connector>>,
-    login: Option<Arc<Login>>,
+    security: Security,
     /// The last connection error of each server, printed when a call gives up.
     last_errors: BTreeMap<String, String>,
     /// How long calls wait for a connection, if waiting is enabled.
@@ -410,7 +437,7 @@ impl Driver {
                 return self.handle_socket_event(conn, SocketEvent::Down);
             }
             SocketEvent::Failed(addr, error @ HandshakeError::Sasl(_)) => {
-                warn!("{addr}: {error}");
+                (self.notify)(Notification::LoginFailed(format!("{addr}: {error}")));
                 return self.fail_login();
             }
         };
@@ -443,11 +470,11 @@ impl Driver {
         match effect {
             Effect::Connect { conn, server } => {
                 let addr = self.servers[server].clone();
-                let tls = self.tls.clone();
+                let security = self.security.clone();
                 let socket_events = self.socket_events.clone();
                 self.sockets.insert(
                     conn,
-                    SocketTask::start(conn, addr, tls, self.login.clone(), socket_events),
+                    SocketTask::start(conn, addr, security, socket_events),
                 );
             }
             Effect::Disconnect { conn } => self.remove_socket(conn),
@@ -508,14 +535,13 @@ impl SocketTask {
     fn start(
         conn: ConnId,
         addr: HostPort,
-        tls: Option<Arc<Connector>>,
-        login: Option<Arc<Login>>,
+        security: Security,
         socket_events: SocketEventSender,
     ) -> SocketTask {
         let (frames, queue) = mpsc::unbounded_channel();
         let task = tokio::spawn(async move {
             let result =
-                run_socket(conn, &addr, tls.as_deref(), login.as_deref(), queue, &socket_events)
+                run_socket(conn, &addr, &security, queue, &socket_events)
                     .await;
             let end = match result {
                 Ok(()) => SocketEvent::Down,
@@ -536,18 +562,12 @@ impl Drop for SocketTask {
 async fn run_socket(
     conn: ConnId,
     addr: &HostPort,
-    tls: Option<&Connector>,
-    login: Option<&Login>,
+    security: &Security,
     mut queue: mpsc::UnboundedReceiver<Bytes>,
     socket_events: &SocketEventSender,
 ) -> Result<(), HandshakeError> {
     let (socket, _) = open(addr).await?;
-    let stream = match tls {
-        None => socket.into(),
-        Some(connector) => {
-            connector.connect(socket, &addr.host).await.map_err(describe_tls_error)?
-        }
-    };
+    let stream = start_tls(socket, addr, security.tls.as_deref()).await?;
 
     let _ = socket_events.send((conn, SocketEvent::Up));
     let Some(request) = queue.recv().await else { return Ok(()) };
@@ -555,7 +575,7 @@ async fn run_socket(
     if request == "isro" {
         stream.write_all(request).await?;
     } else {
-        let response = handshake::run(&stream, request, login).await?;
+        let response = handshake::run(&stream, request, security.login.as_deref()).await?;
         let _ = socket_events.send((conn, SocketEvent::Bytes(response)));
     }
 
@@ -567,16 +587,6 @@ async fn run_socket(
         debug!("{addr}: {error}");
     }
     Ok(())
-}
-
-fn describe_tls_error(error: io::Error) -> io::Error {
-    let hint = match error.kind() {
-        io::ErrorKind::UnexpectedEof | io::ErrorKind::ConnectionReset => {
-            "; this may not be a TLS port"
-        }
-        _ => "",
-    };
-    io::Error::new(error.kind(), format!("TLS: {error}{hint}"))
 }
 
 async fn read(conn: ConnId, stream: &Stream, socket_events: &SocketEventSender) -> io::Result<()> {

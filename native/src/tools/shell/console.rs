@@ -77,10 +77,9 @@ impl Console {
 
     /// Prints an asynchronous notification.
     pub fn print_notification(&self, notice: &Notification) {
-        if !self.prints_watches() {
-            return;
-        }
         let text = match notice {
+            Notification::LoginFailed(error) => return tracing::warn!("{error}"),
+            _ if !self.prints_watches() => return,
             Notification::State(_) if !self.prints_states => return,
             Notification::State(state) => self.event("None", state_name(*state), None, None),
             Notification::Watch { kind, path, zxid, .. } if self.json => {

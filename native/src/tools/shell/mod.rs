@@ -11,6 +11,7 @@ mod console;
 mod handshake;
 pub mod json;
 mod prompt;
+pub mod security;
 
 use std::io::{self, IsTerminal};
 use std::sync::{Arc, PoisonError, RwLock};

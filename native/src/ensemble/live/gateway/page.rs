@@ -210,8 +210,8 @@ fn open_session(sender: &watch::Sender<State>) -> Arc<Connection> {
         timeout_ms: SESSION_TIMEOUT_MS,
         read_only: false,
         wait_for_connection: true,
-        tls: None,
-        login: None,
+        refuses_writes: false,
+        security: Default::default(),
     };
     let sender = sender.clone();
     Arc::new(Connection::open_in_order(options, move |notification| {
@@ -234,6 +234,7 @@ impl State {
     fn on_notification(&mut self, notification: Notification) {
         match notification {
             Notification::State(state) => self.on_state_change(state),
+            Notification::LoginFailed(_) => {}
             Notification::Watch { kind, path, zxid, watchers } => {
                 let is_for = |caller| watchers.iter().any(|&call| Caller::of(call) == caller);
                 if is_for(Caller::Shell) && self.prints_watches {
