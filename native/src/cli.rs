@@ -7,7 +7,7 @@ use tracing::level_filters::LevelFilter;
 use zablab_cli::{Example, Group, Overview, WithOverview};
 
 use crate::common::failure::Failure;
-use crate::ensemble::{explore, fault, up};
+use crate::ensemble::{explore, fault, up, watch};
 use crate::server::script_variables::ConfigArgs;
 use crate::server::{self, ServeArgs};
 use crate::tools::survey::status;
@@ -29,7 +29,7 @@ const OVERVIEW: Overview = Overview {
         Group { title: "Experiment and test", commands: &["up", "cli", "fault", "explore"] },
         Group {
             title: "Run a server",
-            commands: &["serve", "start", "stop", "restart", "status", "print-cmd"],
+            commands: &["serve", "start", "stop", "restart", "status", "watch", "print-cmd"],
         },
         Group { title: "Maintain and measure", commands: &["dump", "purge", "bench"] },
     ],
@@ -59,6 +59,9 @@ enum Command {
     /// Print the state of an ensemble's servers, or the mode of the server on this host.
     #[command(after_help = status::HELP)]
     Status(status::StatusArgs),
+    /// Show a running ensemble in the lab: its servers, their changes and its znodes.
+    #[command(after_help = watch::HELP)]
+    Watch(watch::WatchArgs),
     /// Print the command that runs the server in the foreground.
     PrintCmd(ConfigArgs),
     /// Run a local ensemble until interrupted, or for the duration of a command.
@@ -108,6 +111,7 @@ pub fn run(cli: Cli) -> Result<(), Failure> {
         Command::Stop(args) => control::stop(&args.path()?),
         Command::Restart(args) => control::restart(&args.path()?, cli.log),
         Command::Status(args) => status::status(args),
+        Command::Watch(args) => watch::watch(args),
         Command::PrintCmd(args) => control::print_command(&args.path()?),
         Command::Up(args) => up::up(&args, cli.log),
         Command::Fault(args) => fault::fault(&args),

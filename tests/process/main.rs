@@ -38,3 +38,4 @@ mod surroundings;
 mod temporary;
 mod tls;
 mod upgrade;
+mod watch;

@@ -142,9 +142,9 @@ fn browser_and_console_share_one_session() {
     }
     assert_eq!(page.post("count", json!({ "path": "/a" }))["result"]["number"], 2);
     let delete =
-        |all| page.post("delete", json!({ "path": "/a", "version": -1, "recursive": all }));
-    assert_eq!(delete(false)["error"]["name"], "NOTEMPTY");
-    assert_eq!(delete(true), json!({ "result": {} }));
+        |count| page.post("delete", json!({ "path": "/a", "version": -1, "descendants": count }));
+    assert_eq!(delete(0)["error"]["name"], "NOTEMPTY");
+    assert_eq!(delete(2), json!({ "result": {} }));
     assert_eq!(page.request("set", json!({ "path": "/a" })).0, 400);
 
     page.create("/mine", "EPHEMERAL", OPEN_ACL);

@@ -1,4 +1,5 @@
-<!-- The servers of `zablab up` on the workbench. The page has its own model, so the lab keeps its run. -->
+<!-- The servers of `zablab up` or `zablab watch` on the workbench. The page has its own model, so the
+  lab keeps its run. -->
 <script lang="ts">
   import { onDestroy, untrack } from "svelte";
 
@@ -13,6 +14,9 @@
   import RecordingNotice from "../real/live/recording/RecordingNotice.svelte";
   import { liveOverlay } from "../real/live/stage/overlay";
   import StatusCaption from "../real/live/StatusCaption.svelte";
+  import { watchedOverlay } from "../real/live/watch/picture";
+  import WatchTimeline from "../real/live/watch/WatchTimeline.svelte";
+  import WatchTranscript from "../real/live/watch/WatchTranscript.svelte";
   import LazyComponent from "../ui/LazyComponent.svelte";
   import type { Settings } from "../ui/settings.svelte";
   import RecordingFrame from "./RecordingFrame.svelte";
@@ -28,7 +32,8 @@
   onDestroy(() => live.dispose());
 
   const workspace = new Workspace(untrack(() => settings));
-  const overlay = $derived(liveOverlay(live));
+  const { watched } = $derived(live);
+  const overlay = $derived(watched ? watchedOverlay(watched) : liveOverlay(live));
 
   let frame = $state<RecordingFrame>();
 
@@ -53,10 +58,24 @@
   </PresentCaption>
 {/snippet}
 
-{#snippet noTimeline()}{/snippet}
+{#snippet timelineWithoutSteps()}
+  {#if watched}<WatchTimeline {watched} isCurrent={live.connection === "open"} />{/if}
+{/snippet}
+
+{#snippet observationBand()}
+  {#if watched}<WatchTranscript {watched} isPadded />{/if}
+{/snippet}
+
+{#snippet observations()}
+  {#if watched}<WatchTranscript {watched} />{/if}
+{/snippet}
 
 {#snippet details()}
-  <LazyComponent load={() => import("../real/live/details/LiveDetails.svelte")} {live} />
+  {#if watched}
+    <LazyComponent load={() => import("../real/live/watch/WatchDetails.svelte")} {lab} {watched} />
+  {:else}
+    <LazyComponent load={() => import("../real/live/details/LiveDetails.svelte")} {live} />
+  {/if}
 {/snippet}
 
 {#snippet znodes()}
@@ -73,10 +92,11 @@
   {/if}
 {/snippet}
 
-{#if live.status}
+{#if live.status || watched}
   <RecordingFrame
     bind:this={frame}
-    customTimeline={lab.backend.hasSteps ? undefined : noTimeline}
+    customTimeline={lab.backend.hasSteps ? undefined : timelineWithoutSteps}
+    customBand={watched ? observationBand : undefined}
     {lab}
     {settings}
     {workspace}
@@ -90,6 +110,7 @@
       ...(live.atPresent && { details, znodes }),
       ...(!live.replaying && { checks: null }),
       ...((!live.replaying || !lab.backend.hasSteps) && { events: null }),
+      ...(watched && { events: observations }),
     }}
   >
     {#snippet banner()}<LiveBanner {live} compact={workspace.presenting} />{/snippet}

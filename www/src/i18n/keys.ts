@@ -40,6 +40,7 @@ import type stage from "../../../messages/en/stage.json";
 import type story from "../../../messages/en/story.json";
 import type timeline from "../../../messages/en/timeline.json";
 import type ui from "../../../messages/en/ui.json";
+import type watch from "../../../messages/en/watch.json";
 import type whatIf from "../../../messages/en/what-if.json";
 
 /** The key of a message. No two files share a key. */
@@ -85,6 +86,7 @@ export type Key =
   | keyof typeof story
   | keyof typeof timeline
   | keyof typeof ui
+  | keyof typeof watch
   | keyof typeof whatIf;
 
 /** The names of each message's placeholders. `npm run check` adds them in placeholders.d.ts. */

@@ -32,7 +32,7 @@ const LAYERS: [(&str, &str); 3] = [
          server::net::{limiter,tls_error,gate,stream} server::{inbox,net,storage,logging} \
          server::{config_file,script_variables,in_use,preflight,admin,attach,driver,serve} server \
          tools::{data_dir,shell,dump,bench,control,purge,survey} tools \
-         ensemble::{interrupt,ports,live,temporary,web,fault,connect,up,explore} ensemble cli",
+         ensemble::{interrupt,ports,live,temporary,web,fault,connect,up,explore,watch} ensemble cli",
     ),
 ];
 

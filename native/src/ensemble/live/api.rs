@@ -16,6 +16,9 @@ use serde_json::json;
 
 use crate::server::attach::protocol::encode;
 
+/// The path prefix of all control routes.
+pub const PREFIX: &str = "/live/";
+
 /// An authenticated request.
 #[derive(Debug)]
 pub struct ApiRequest {
@@ -28,6 +31,17 @@ pub struct ApiRequest {
 }
 
 impl ApiRequest {
+    /// Returns the path after [`PREFIX`].
+    pub fn route(&self) -> &str {
+        self.uri.path().strip_prefix(PREFIX).unwrap_or_default()
+    }
+
+    /// Returns the error for a route that does not exist.
+    pub fn unknown_route(&self) -> ApiError {
+        let message = format!("unknown route: {} {}", self.method, self.uri.path());
+        ApiError::new(StatusCode::NOT_FOUND, "not-found", message)
+    }
+
     /// Returns a query parameter without percent-decoding it. A bare name has an empty value.
     pub fn parameter(&self, name: &str) -> Option<&str> {
         let pairs = self.uri.query()?.split('&');

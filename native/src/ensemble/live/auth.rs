@@ -46,11 +46,11 @@ impl fmt::Display for Token {
     }
 }
 
-/// Checks a request to the control routes on `port`.
+/// Checks a request to the control routes that `zablab COMMAND` serves on `port`.
 ///
 /// # Errors
 /// Returns the reason for rejecting the request.
-pub fn check(head: &Parts, port: u16, token: &Token) -> Result<(), String> {
+pub fn check(head: &Parts, port: u16, token: &Token, command: &str) -> Result<(), String> {
     let host = single_header(&head.headers, HOST).filter(|host| {
         is_loopback(host, port) && head.uri.authority().is_none_or(|it| it.as_str() == *host)
     });
@@ -66,7 +66,7 @@ pub fn check(head: &Parts, port: u16, token: &Token) -> Result<(), String> {
         Some((scheme, sent)) if scheme.eq_ignore_ascii_case("bearer") && token.matches(sent) => {
             Ok(())
         }
-        _ => Err("missing or invalid token: use the address that `zablab up` printed".into()),
+        _ => Err(format!("missing or invalid token: use the address that `zablab {command}` printed")),
     }
 }
 

@@ -2,7 +2,8 @@
 //!
 //! `up` runs each server as a process. A server that finds `zablab.attach` in its data directory
 //! connects back to `up` ([`crate::server::attach`]), and status queries and faults use that
-//! connection. The page and `zablab fault` reach `up` through the HTTP routes in [`http`].
+//! connection. The page and `zablab fault` reach `up` through the HTTP routes in [`source`] and
+//! [`http`].
 
 pub mod action;
 pub mod api;
@@ -12,12 +13,14 @@ mod connection;
 mod effects;
 mod execute;
 pub mod files;
-mod gateway;
-pub mod http;
+pub(super) mod gateway;
+mod http;
 mod partition;
 pub mod recording;
 mod repeats;
+pub(super) mod source;
 mod status;
+mod status_stream;
 pub mod supervisor;
 pub mod test_scope;
 pub(super) mod wait;
@@ -28,6 +31,7 @@ use std::sync::{Arc, MutexGuard, PoisonError};
 use tokio::net::TcpListener;
 use tokio::sync::{Mutex, mpsc};
 use tracing::level_filters::LevelFilter;
+use zablab_core::client::{Chroot, ConnectString};
 use zablab_core::config::HostPort;
 use zablab_core::recording::Content;
 
@@ -36,6 +40,7 @@ use crate::common::secret_files::CONTROL_FILE;
 use crate::server::attach::info::AttachInfo;
 use crate::server::attach::protocol::{Notice, Welcome};
 use crate::server::net::BlockedPeers;
+use crate::tools::shell::security::Security;
 use action::Action;
 use auth::Token;
 use client_faults::log::LogEntry;
@@ -43,7 +48,7 @@ use client_faults::state::FaultState;
 use files::{ControlInfo, PrivateFile};
 use gateway::Gateway;
 use recording::Recording;
-use status::StatusCache;
+use source::PageApi;
 use supervisor::{Exit, ProcessEvent, Supervisor};
 use test_scope::Tests;
 
@@ -90,16 +95,12 @@ pub struct Live {
     pub options: Options,
     /// The server processes.
     pub supervisor: Supervisor,
-    /// The client sessions of the open pages.
-    gateway: Gateway,
-    /// The secret that the control routes require.
-    token: Token,
-    recent_keys: repeats::RecentKeys,
+    /// The token, the address and the sessions of the open pages.
+    pub api: PageApi,
     /// Held during an action, so that actions take effect one at a time.
     action_lock: Mutex<()>,
     faults: std::sync::Mutex<FaultState>,
     tests: Mutex<Tests>,
-    status_cache: StatusCache,
     recording: std::sync::Mutex<Arc<Recording>>,
     /// The files that are removed at exit.
     files: Mutex<Vec<PrivateFile>>,
@@ -119,18 +120,17 @@ impl Live {
         let listener = TcpListener::bind((HOST, 0)).await.map_err(cannot_listen)?;
         let port = listener.local_addr().map_err(cannot_listen)?.port();
 
-        let token = Token::generate()?;
+        let servers = options.servers.iter().map(|it| it.client.clone()).collect();
+        let hosts = ConnectString { servers, chroot: Chroot::default() };
+        let api = PageApi::new(options.http_port, Gateway::new(hosts, Security::default(), true))?;
         let attach_token = Token::generate()?;
         let (events, event_receiver) = mpsc::unbounded_channel();
         let live = Arc::new_cyclic(|live| Live {
             supervisor: Supervisor::new(live.clone(), &options),
-            gateway: Gateway::new(options.servers.iter().map(|it| it.client.clone()).collect()),
-            token,
-            recent_keys: repeats::RecentKeys::default(),
+            api,
             action_lock: Mutex::default(),
             faults: std::sync::Mutex::default(),
             tests: Mutex::default(),
-            status_cache: StatusCache::default(),
             recording: Arc::new(Recording::disabled(&options.data)).into(),
             files: Mutex::default(),
             events,
@@ -151,7 +151,7 @@ impl Live {
 
     /// Stops the servers that `up` started, and removes the files of this run.
     pub async fn close(&self) {
-        self.gateway.close().await;
+        self.api.gateway.close().await;
         self.recording().remove();
         self.supervisor.shut_down().await;
         self.files.lock().await.clear();
@@ -177,16 +177,6 @@ impl Live {
         self.voters() / 2 + 1
     }
 
-    /// Returns the address of the lab.
-    pub fn url(&self) -> String {
-        format!("http://{HOST}:{}/", self.options.http_port)
-    }
-
-    /// Returns the address of the live view, which contains the token.
-    pub fn live_url(&self) -> String {
-        format!("{}#/live/{}", self.url(), self.token)
-    }
-
     /// Returns the path of `control.json`.
     pub fn control_path(&self) -> PathBuf {
         self.options.data.join(CONTROL_FILE)
@@ -198,8 +188,8 @@ impl Live {
         ControlInfo {
             v: files::CONTROL_VERSION,
             servers: servers.join(","),
-            control: self.url(),
-            token: self.token.to_string(),
+            control: self.api.url(),
+            token: self.api.token.to_string(),
         }
     }
 

@@ -1,14 +1,8 @@
 //! `GET /live/status`: the state of the ensemble, collected only while a client asks for it.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
-use std::time::Duration;
 
-use bytes::Bytes;
-use futures_util::{Stream, stream};
 use serde::Serialize;
-use tokio::sync::Mutex;
-use tokio::time::{Instant, sleep_until};
 use zablab_core::types::{SessionId, Zxid};
 
 use super::effects::Effect;
@@ -16,16 +10,11 @@ use super::partition::BlockedLinks;
 use super::recording::RecordingStatus;
 use super::supervisor::{self, Observation, ProcessState};
 use super::{Live, ServerSpec};
-use crate::server::attach::protocol::encode;
 use crate::server::attach::report::{
     ConnectionEntry, Hex, ITEMS_MAX, Report, ServerState, SessionEntry, WatchEntry,
 };
 
 const VERSION: u32 = 1;
-/// The shortest time between two documents of a stream.
-const FOLLOW_INTERVAL: Duration = Duration::from_millis(200);
-/// A stream sends an empty line after this time without a change.
-const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(5);
 
 /// The status document.
 #[derive(Serialize)]
@@ -91,11 +80,6 @@ struct SessionStatus {
     remote: Option<String>,
     watches: u64,
 }
-
-/// The latest document with the time when it expires. All streams share it, so that more pages do
-/// not mean more work for the servers.
-#[derive(Default)]
-pub struct StatusCache(Mutex<Option<(Instant, Bytes)>>);
 
 /// Asks the servers for their state.
 pub async fn current(live: &Live) -> Status {
@@ -164,33 +148,6 @@ pub async fn list_sessions(live: &Live) -> String {
 pub async fn owns_ephemerals(live: &Live, session: SessionId) -> bool {
     let listed = sessions(&live.supervisor.observe_all().await).items;
     listed.iter().all(|it| it.session.id != session.into() || it.session.ephemerals > 0)
-}
-
-/// Yields a document whenever the status changes, and an empty line while it does not.
-pub fn follow(live: Arc<Live>) -> impl Stream<Item = Bytes> + Send {
-    stream::unfold((live, Bytes::new(), Instant::now()), |(live, previous, mut due)| async move {
-        let heartbeat = Instant::now() + HEARTBEAT_INTERVAL;
-        loop {
-            sleep_until(due).await;
-            let (expires, line) = cached(&live).await;
-            due = expires;
-            if line != previous {
-                return Some((line.clone(), (live, line, due)));
-            }
-            if Instant::now() >= heartbeat {
-                return Some((Bytes::from_static(b"\n"), (live, line, due)));
-            }
-        }
-    })
-}
-
-async fn cached(live: &Live) -> (Instant, Bytes) {
-    let mut cache = live.status_cache.0.lock().await;
-    if let Some(valid) = cache.as_ref().filter(|(expires, _)| *expires > Instant::now()) {
-        return valid.clone();
-    }
-    let line = Bytes::from(encode(&current(live).await));
-    cache.insert((Instant::now() + FOLLOW_INTERVAL, line)).clone()
 }
 
 fn server_status((spec, server): (&ServerSpec, &Observation)) -> ServerStatus {

@@ -44,8 +44,6 @@ use crate::server::storage;
 
 /// How long the servers may take to start serving clients.
 const START_TIMEOUT: Duration = Duration::from_secs(60);
-const MISSING_PAGE_ADVICE: &str =
-    "to get it, run `cargo xtask up` in the source tree, or pass a built page with --page DIR";
 
 /// Runs an ensemble until it is interrupted, or until the command in `args` has ended.
 ///
@@ -141,7 +139,7 @@ async fn supervise(
 ) -> Result<(), Failure> {
     start_servers(args, live).await.map_err(|error| start_failure(args, &error))?;
     if has_page {
-        print_line(args, format_args!("live {}", live.live_url()));
+        print_line(args, format_args!("live {}", live.api.live_url()));
     } else {
         print_line(
             args,
@@ -150,14 +148,14 @@ async fn supervise(
                 page::MISSING_REASON
             ),
         );
-        print_line(args, format_args!("{MISSING_PAGE_ADVICE}"));
+        print_line(args, format_args!("{}", page::MISSING_ADVICE));
     }
     // A command inherits the variable, and `zablab fault` finds the default directory by itself.
     if args.command.is_empty() && (args.temporary || args.data != Path::new(DEFAULT_DATA)) {
         let path = shell_words::quote(&live.control_path().to_string_lossy());
         print_line(args, format_args!("for `zablab fault`: export {CONTROL_VARIABLE}={path}"));
     }
-    print_line(args, format_args!("ready {}", live.url()));
+    print_line(args, format_args!("ready {}", live.api.url()));
     if args.json {
         output::print(format_args!("{}", encode(&live.control_info())));
         // Without this line, nobody can use the ensemble.
@@ -171,7 +169,7 @@ async fn supervise(
     }
     // People open the last address, and only this one has the token for the real servers.
     if has_page && !args.json {
-        print_line(args, format_args!("open {} for the lab and these servers", live.live_url()));
+        print_line(args, format_args!("open {} for the lab and these servers", live.api.live_url()));
     }
     match report_events(args, live, events).await {}
 }

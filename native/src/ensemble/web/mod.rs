@@ -1,5 +1,5 @@
-//! The HTTP server of a local ensemble, which serves the web UI, the control routes of live mode,
-//! and a plain list of the servers.
+//! The HTTP server of `up` and `watch`, which serves the web UI, the control routes of live mode,
+//! and a plain list of the local servers.
 
 pub mod page;
 
@@ -18,6 +18,7 @@ use tokio::runtime::Handle;
 
 use self::page::Page;
 use crate::common::descriptors::HTTP_CONNECTIONS_MAX;
+use crate::ensemble::live::source::{self, Source};
 use crate::ensemble::live::supervisor::ProcessState;
 use crate::ensemble::live::{self, Live, ServerSpec};
 use crate::server::admin::web::{Handler, HttpRequest, Interception, WebServer};
@@ -27,26 +28,36 @@ use crate::server::net::{AcceptMode, BoundPort};
 const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
 const INVALID_HOST_MESSAGE: &str =
     "invalid Host header: use localhost or an IP address in the URL\n";
-/// Announces live mode to the lab. A page can read this header of its own response.
-const LIVE_HEADER: [(&str, &str); 1] = [("server-timing", "live")];
 /// The link has no token, because every user of the machine can read the server list.
 const LIVE_LINK: &str = "<p>The <a href=\"/#/live\">live view</a> shows these servers in the lab. \
                          Open it with the address that <code>zablab up</code> printed.\n";
 
-/// Serves the web UI, if available, the control routes, and the server list at `/servers` until the
-/// process exits.
-pub async fn serve(port: BoundPort, page: Option<Page>, live: Arc<Live>) {
-    let site = LocalEnsemble { page, live, runtime: Handle::current() };
-    WebServer::new(Box::new(site), AcceptMode::Plain, IDLE_TIMEOUT).serve(port).await;
+/// A source of live mode, with the list of its servers that needs no token.
+pub trait Site: Source {
+    /// Returns the HTML at `/servers`, if there is any.
+    fn server_list(&self, has_page: bool) -> impl Future<Output = Option<String>>;
 }
 
-struct LocalEnsemble {
+impl Site for Live {
+    async fn server_list(&self, has_page: bool) -> Option<String> {
+        Some(server_list(self, has_page).await)
+    }
+}
+
+/// Serves the web UI, if available, the control routes, and the server list at `/servers` until the
+/// process exits.
+pub async fn serve<S: Site>(port: BoundPort, page: Option<Page>, site: Arc<S>) {
+    let routes = Routes { page, site, runtime: Handle::current() };
+    WebServer::new(Box::new(routes), AcceptMode::Plain, IDLE_TIMEOUT).serve(port).await;
+}
+
+struct Routes<S> {
     page: Option<Page>,
-    live: Arc<Live>,
+    site: Arc<S>,
     runtime: Handle,
 }
 
-impl Handler for LocalEnsemble {
+impl<S: Site> Handler for Routes<S> {
     fn handle(&self, call: &HttpRequest) -> Response {
         let head = &call.head;
         self.runtime.block_on(async {
@@ -55,13 +66,13 @@ impl Handler for LocalEnsemble {
     }
 
     fn intercept(&self, request: Request<Body>) -> Interception {
-        if !request.uri().path().starts_with(live::http::PREFIX) {
+        if !request.uri().path().starts_with(live::api::PREFIX) {
             return Interception::Declined(Box::new(request));
         }
         let uri = request.uri().clone();
-        let live = Arc::clone(&self.live);
+        let site = Arc::clone(&self.site);
         Interception::Accepted(Box::pin(async move {
-            page::add_security_headers(uri, live::http::handle(live, request).await).await
+            page::add_security_headers(uri, source::handle(site, request).await).await
         }))
     }
 
@@ -72,7 +83,7 @@ impl Handler for LocalEnsemble {
     }
 }
 
-impl LocalEnsemble {
+impl<S: Site> Routes<S> {
     async fn route(&self, head: &Parts) -> Response {
         if !has_allowed_host(head) {
             return (StatusCode::FORBIDDEN, INVALID_HOST_MESSAGE).into_response();
@@ -81,11 +92,14 @@ impl LocalEnsemble {
             return (StatusCode::METHOD_NOT_ALLOWED, [(ALLOW, "GET,HEAD")]).into_response();
         }
         match (head.uri.path(), &self.page) {
-            ("/servers", _) | ("/", None) => {
-                Html(server_list(&self.live, self.page.is_some()).await).into_response()
-            }
+            ("/servers", _) | ("/", None) => match self.site.server_list(self.page.is_some()).await {
+                Some(list) => Html(list).into_response(),
+                None => StatusCode::NOT_FOUND.into_response(),
+            },
             (path, Some(page)) => {
-                (LIVE_HEADER, page::serve_file(page, path, &head.headers).await).into_response()
+                // Announces live mode to the lab. A page can read this header of its own response.
+                let live = [("server-timing", format!("live;desc={}", S::COMMAND))];
+                (live, page::serve_file(page, path, &head.headers).await).into_response()
             }
             (_, None) => StatusCode::NOT_FOUND.into_response(),
         }

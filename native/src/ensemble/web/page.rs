@@ -49,6 +49,9 @@ pub enum Page {
 static EMBEDDED: include_dir::Dir<'_> = include_dir::include_dir!("$PAGE");
 /// The reason why the web UI is not embedded in the binary.
 pub const MISSING_REASON: &str = env!("NO_PAGE");
+/// How to get the web UI if it is missing.
+pub const MISSING_ADVICE: &str =
+    "to get it, run `cargo xtask up` in the source tree, or pass a built page with --page DIR";
 
 impl Page {
     /// Locates the web UI: the requested directory, else the installed one, else the embedded

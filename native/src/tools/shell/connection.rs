@@ -14,7 +14,7 @@ use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep_until, timeout};
 use tracing::{debug, warn};
 use zablab_core::client::{
-    CallError, CallId, ConnectString, Effect, Input, Session, SessionState, Settings, WatchView,
+    CallError, CallId, Chroot, ConnectString, Effect, Input, Session, SessionState, Settings, WatchView,
 };
 use zablab_core::config::HostPort;
 use zablab_core::process::{Output, Process};
@@ -99,7 +99,7 @@ impl Caller {
 pub struct Connection {
     requests: mpsc::UnboundedSender<DriverRequest>,
     state: watch::Receiver<SessionState>,
-    chroot: String,
+    chroot: Chroot,
     refuses_writes: bool,
 }
 
@@ -143,7 +143,7 @@ impl Connection {
         let (state_sender, state) = watch::channel(SessionState::Connecting);
 
         let hosts = options.hosts;
-        let chroot = hosts.chroot.path().to_owned();
+        let chroot = hosts.chroot.clone();
         let settings = Settings {
             server_count: hosts.servers.len(),
             timeout_ms: options.timeout_ms,
@@ -214,6 +214,15 @@ impl Connection {
         answered.await.unwrap_or(Err(CallError::Closed))
     }
 
+    /// Returns the session's watches, with paths that are relative to the chroot.
+    pub async fn relative_watches(&self) -> Vec<WatchView> {
+        let mut watches = self.watches().await;
+        for watch in &mut watches {
+            self.chroot.strip(&mut watch.path);
+        }
+        watches
+    }
+
     /// Closes the session and waits briefly for the server to confirm.
     pub async fn close(&self) {
         let mut state = self.state.clone();
@@ -232,7 +241,7 @@ impl CliSession for Connection {
     }
 
     fn chroot(&self) -> &str {
-        &self.chroot
+        self.chroot.path()
     }
 
     async fn has_server(&self) -> bool {

@@ -77,8 +77,8 @@ impl Survey {
         answer
     }
 
-    /// Asks a server that serves for its id and the member list. Returns whether it has told its id.
-    pub async fn identify(&self, server: usize) -> bool {
+    /// Asks a server that serves for its id and the member list.
+    pub async fn identify(&self, server: usize) {
         let identity = identity::identify(&self.target, &self.target.hosts.servers[server]).await;
 
         let mut findings = self.findings();
@@ -89,7 +89,11 @@ impl Survey {
         let found = &mut findings.servers[server];
         found.id = identity.id.or(found.id);
         found.login_error = identity.login_error;
-        identity.id.is_some()
+    }
+
+    /// Returns whether a server has told its id.
+    pub fn has_id(&self, server: usize) -> bool {
+        self.findings().servers[server].id.is_some()
     }
 
     /// Returns the last answer of a server.

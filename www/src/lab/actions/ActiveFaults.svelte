@@ -116,7 +116,7 @@
   }
 </script>
 
-{#if count > 0 || !isEmpty}
+{#if !lab.stepPicture?.isWatched && (count > 0 || !isEmpty)}
   <Menu
     label={count > 0 ? t("actions.faults.count", { count }) : t("actions.faults")}
     align="end"

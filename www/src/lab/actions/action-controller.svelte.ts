@@ -112,6 +112,7 @@ export class ActionController implements CommandTarget {
   async #apply(effect: Effect): Promise<void> {
     const { selection } = this.#lab;
     this.cancel();
+    if (!("console" in effect) && this.#refusesFaults()) return;
     if ("dialog" in effect && this.#lab.picture?.real) showNotice("actions.notice.simulatorOnly");
     else if ("lines" in effect) await this.#runLines(effect.lines);
     else if ("access" in effect) await this.#access(effect);
@@ -131,6 +132,7 @@ export class ActionController implements CommandTarget {
     this.cancel();
     // The same key again cancels.
     if (!picture || (pending && "action" in pending && pending.action === id)) return;
+    if (this.#refusesFaults()) return;
     const action = findAction(id, selection, picture);
     if (action) return void this.run(action.effect);
     if (id === "heal") return;
@@ -283,6 +285,7 @@ export class ActionController implements CommandTarget {
   }
 
   healAll(): void {
+    if (this.#refusesFaults()) return;
     const { picture } = this.#lab;
     if (picture && canHeal(picture)) void this.run({ lines: ["heal"] });
     else showNotice("actions.notice.nothingToHeal");
@@ -340,10 +343,17 @@ export class ActionController implements CommandTarget {
     this.#form = form;
   }
 
+  /** Returns true, and says why, if the servers are only watched. */
+  #refusesFaults(): boolean {
+    const isWatched = this.#lab.picture?.isWatched === true;
+    if (isWatched) showNotice("actions.notice.watched");
+    return isWatched;
+  }
+
   #chooseServers(pending: PendingAction): void {
     const wasChoosing = this.#pending?.kind === pending.kind;
     this.cancel();
-    if (wasChoosing) return;
+    if (wasChoosing || this.#refusesFaults()) return;
     if ((this.#lab.picture?.servers.length ?? 0) > 1) this.#pending = pending;
     else showNotice("actions.notice.oneServer");
   }

@@ -167,6 +167,7 @@ const REAL_ACTIONS: readonly ActionId[] = [
 ];
 
 export function actionsFor(selection: Selection, picture: Picture): Actions {
+  if (picture.isWatched) return NONE;
   const all = simulatorActions(selection, picture);
   if (!picture.real || selection?.kind === "znode") return all;
   if (selection?.kind === "client") {

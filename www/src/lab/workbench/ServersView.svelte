@@ -66,6 +66,7 @@
 
   const isSplit = $derived(viewpoint !== null && width >= SPLIT_WIDTH * remInPixels());
   const { bugs } = $derived(lab);
+  const { isWatched } = $derived(picture);
   const truncated = $derived(truncatedAt(lab, lab.position));
   const hidden = $derived.by((): StagePart[] => {
     const parts = hiddenAt(workspace.level, lab.futureHidden, omitsLogs);
@@ -110,7 +111,7 @@
     {onselect}
     {onlog}
     onmenu={(selection) => onselect(selection) && actions?.openMenu()}
-    ondrag={(dragged: Dragged) => actions?.drag(dragged)}
+    ondrag={isWatched ? undefined : (dragged: Dragged) => actions?.drag(dragged)}
   />
 {/snippet}
 

@@ -52,6 +52,8 @@
     views?: readonly StageView[] | undefined;
     /** Replaces the narration, and with it the highlight of the hosts that it names. */
     customCaption?: Snippet | undefined;
+    /** Replaces the logs and the evidence. */
+    customBand?: Snippet | undefined;
     /** Starts free play with another number of hosts. */
     onresize?: ((size: FreePlaySize) => Promise<void>) | undefined;
     /** Whether the caption suggests what to try next. */
@@ -69,6 +71,7 @@
     overlay,
     views,
     customCaption,
+    customBand,
     onresize,
     suggests = false,
     inspector,
@@ -257,6 +260,9 @@
 {/snippet}
 
 {#snippet evidence()}
+{#if customBand}
+{@render customBand()}
+{:else}
   <LazyComponent
     load={() => import("./LabBand.svelte")}
     {lab}
@@ -271,6 +277,7 @@
     }
     onentry={onlogs}
   />
+{/if}
 {/snippet}
 
 <div
@@ -352,7 +359,7 @@
             {overlay}
             {corners}
             {arrangement}
-            omitsLogs={bandHasLogs && !viewHasLogs}
+            omitsLogs={customBand !== undefined || (bandHasLogs && !viewHasLogs)}
             onselect={select}
             onlog={onlogs}
           />

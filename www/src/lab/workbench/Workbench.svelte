@@ -24,7 +24,7 @@
 
   type Props = Pick<
     ComponentProps<typeof StageViews>,
-    "overlay" | "views" | "customCaption" | "onresize" | "suggests"
+    "overlay" | "views" | "customCaption" | "customBand" | "onresize" | "suggests"
   > & {
     lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "dismiss">;
     settings: Settings;
@@ -70,6 +70,7 @@
     notices,
     below,
     customCaption,
+    customBand,
     onresize,
     suggests = false,
     customConsole,
@@ -227,6 +228,7 @@
         {overlay}
         {views}
         {customCaption}
+        {customBand}
         {onresize}
         {suggests}
         inspector={workspace.inspectorDocked ? inspectorPanel : undefined}

@@ -6,6 +6,7 @@
   import SiteHeader from "../../ui/SiteHeader.svelte";
   import type { Settings } from "../../ui/settings.svelte";
   import CodeText from "../../ui/CodeText.svelte";
+  import { liveCommand } from "./command";
   import StartCommand from "./StartCommand.svelte";
 
   type Props = {
@@ -23,7 +24,7 @@
 
 <main class="notice-page" data-reason={reason}>
   <h1>{t("nav.live")}</h1>
-  <p class="reason" role="status"><CodeText text={t(`live.help.${reason}`)} /></p>
+  <p class="reason" role="status"><CodeText text={t(`live.help.${reason}`, { command: liveCommand() })} /></p>
   {#if reason !== "connecting"}
     <StartCommand host={reason === "absent" ? undefined : window.location.host} />
     <p class="muted">{t("live.help.token")}</p>

@@ -3,16 +3,20 @@
   import { t } from "../../i18n/t.svelte";
   import { viewport } from "../../ui/breakpoints.svelte";
   import Banner from "./Banner.svelte";
+  import { liveCommand } from "./command";
   import type { LiveEnsemble } from "./live-ensemble.svelte";
+  import WatchBanner from "./watch/WatchBanner.svelte";
 
   /** `compact` selects the short text. */
   let { live, compact }: { live: LiveEnsemble; compact: boolean } = $props();
 
-  const { connection } = $derived(live);
+  const { connection, watched } = $derived(live);
   const host = window.location.hostname;
 </script>
 
-{#if connection === "open" || connection === "connecting"}
+{#if connection === "open" && watched}
+  <WatchBanner {watched} {compact} onerror={(message) => live.lab.refuse(message)} />
+{:else if connection === "open" || connection === "connecting"}
   <Banner
     tone="real"
     title={t("header.real")}
@@ -25,6 +29,6 @@
     tone="warning"
     icon="warning"
     title={t(`live.banner.${connection}`)}
-    text={t(`live.banner.${connection}.text`)}
+    text={t(`live.banner.${connection}.text`, { command: liveCommand() })}
   />
 {/if}

@@ -12,6 +12,7 @@
 <b>live http://{host}/#/live/…</b></code
   ></pre>
 <p><CodeText text={t("live.help.steps")} /></p>
+<p><CodeText text={t("live.help.watch")} /></p>
 <p><CodeText text={t("live.help.install")} /></p>
 <p><a href="#/lesson/running/up">{t("live.help.lesson")}</a></p>
 

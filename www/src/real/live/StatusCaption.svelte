@@ -4,13 +4,15 @@
   import CodeText from "../../ui/CodeText.svelte";
   import type { LiveEnsemble } from "./live-ensemble.svelte";
   import { CLIENTS_SHOWN } from "./stage/picture";
+  import { verdictOf } from "./watch/wording";
 
   let { live }: { live: LiveEnsemble } = $props();
 
   const text = $derived.by(() => {
-    const { status, connection, pendingActions } = live;
+    const { status, watched, connection, pendingActions } = live;
     const [action] = pendingActions;
     if (action !== undefined) return t("live.caption.pending", { action });
+    if (watched && connection === "open") return verdictOf(watched);
     if (!status || connection !== "open") return t("live.caption.outdated");
     const { id, state, stale } = status.servers.find(({ id }) => id === status.leader) ?? {};
     if (!state) return t("live.caption.noLeader");

@@ -1,4 +1,5 @@
 // The client of the control API of `zablab up` (docs/reference/live-formats.md).
+import { liveCommand } from "./command";
 
 /** A failed request. Without a response, `status` is 0 and `code` is `unreachable`. */
 export class LiveError extends Error {
@@ -19,7 +20,7 @@ export const messageOf = (error: unknown): string =>
   error instanceof Error ? error.message : String(error);
 
 const unreachable = (error: unknown): LiveError =>
-  new LiveError(0, "unreachable", `cannot reach zablab up: ${messageOf(error)}`);
+  new LiveError(0, "unreachable", `cannot reach ${liveCommand()}: ${messageOf(error)}`);
 
 function parse<T>(text: string): T {
   try {

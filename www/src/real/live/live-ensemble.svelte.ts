@@ -1,4 +1,4 @@
-// The connection to `zablab up`: the status of its servers, and the actions on them.
+// The connection to `zablab up` or `zablab watch`: the status of its servers, and the actions on them.
 import type { Hex } from "../../engine/types";
 import { startWorker } from "../../engine/worker-client";
 import { t } from "../../i18n/t.svelte";
@@ -7,6 +7,7 @@ import { LiveServers } from "./live-servers.svelte";
 import { keepOpen } from "./reconnect";
 import { createRecordedLab, type RecordedLab } from "./recording/recorded-lab";
 import type { Status } from "./status-types";
+import type { Watched } from "./watch/watched-types";
 
 /** Three heartbeats of the status stream. */
 const SILENCE_MS = 15_000;
@@ -18,8 +19,10 @@ export class LiveEnsemble {
   readonly api: LiveApi;
   readonly servers: LiveServers;
   readonly lab: RecordedLab;
-  /** The last status, which remains after the connection is lost. */
+  /** The last status of `zablab up`, which remains after the connection is lost. */
   status = $state.raw<Status | null>(null);
+  /** The same for `zablab watch`. */
+  watched = $state.raw<Watched | null>(null);
   connection = $state<Connection>("connecting");
   /** The id of the page's own ZooKeeper session, while it has one. */
   ownSession = $state<Hex | null>(null);
@@ -62,6 +65,11 @@ export class LiveEnsemble {
     return !this.atPresent || this.lab.backend.current;
   }
 
+  /** False if the page's session can only read. */
+  get allowsWrites(): boolean {
+    return this.watched?.allowsWrites ?? true;
+  }
+
   /** The name of a session's client on the stage, such as `C1`. */
   clientName(session: Hex): string | null {
     return this.servers.clientNames.get(session)?.toUpperCase() ?? null;
@@ -95,8 +103,10 @@ export class LiveEnsemble {
   }
 
   async #followStatus(signal: AbortSignal): Promise<void> {
-    for await (const status of this.api.lines<Status>("status?follow", signal, SILENCE_MS)) {
-      this.status = status;
+    const documents = this.api.lines<Status | Watched>("status?follow", signal, SILENCE_MS);
+    for await (const status of documents) {
+      if ("source" in status) this.watched = status;
+      else this.status = status;
       this.connection = "open";
     }
     this.connection = "lost";

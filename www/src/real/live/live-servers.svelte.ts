@@ -1,4 +1,4 @@
-// The servers of `zablab up` as the live page shows them at the present, and the actions on them.
+// The real servers as the live page shows them at the present, and the actions on them.
 import type { ClientFrame, Frame, Hex } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
 import type { Action } from "../../engine/model/record/branching-run";
@@ -11,10 +11,13 @@ import { PastPictures } from "./stage/past-pictures.svelte";
 import { presentPicture, statusPicture } from "./stage/picture";
 import { isProtected } from "./stage/protected-values";
 import type { Status } from "./status-types";
+import { watchedPicture } from "./watch/picture";
+import type { Watched } from "./watch/watched-types";
 
 export type Ensemble = {
   readonly lab: RecordedLab;
   readonly status: Status | null;
+  readonly watched?: Watched | null;
   /** A session that the stage leaves out. */
   readonly hiddenSession: Hex | null;
   perform(action: string): Promise<boolean>;
@@ -43,7 +46,8 @@ export class LiveServers implements RecordedServers {
 
   /** Comes from the recording if that is up to date, and otherwise from the status. */
   readonly picture: Picture | null = $derived.by(() => {
-    const { lab, status, hiddenSession } = this.#ensemble;
+    const { lab, status, watched, hiddenSession } = this.#ensemble;
+    if (watched) return watchedPicture(watched);
     const { current, replayed } = lab.backend;
     if (current && replayed) return presentPicture(replayed, lab.selection, hiddenSession);
     return status && statusPicture(status, this.clientNames, lab.selection, hiddenSession);

@@ -17,8 +17,10 @@ import type { Note } from "./notes";
 
 /** All that a figure shows. Most steps leave it unchanged. */
 export type FigureContent = {
-  sid: number;
+  sid: number | "?";
   look: ServerLook;
+  /** Replaces the name of the look. */
+  word?: string;
   observer: boolean;
   paused: boolean;
   epoch: number;
@@ -111,7 +113,7 @@ export function serverFigure(content: FigureContent, style: FigureStyle): Figure
 function statusOf(content: FigureContent, { metrics, width, align }: FigureStyle): Note | null {
   const { look, epoch, hidden } = content;
   const isStopped = look === "Down" || look === "Off";
-  const word = roleWord(content);
+  const word = content.word ?? roleWord(content);
   const style = { size: metrics.font, weight: 800, fill: isStopped ? "muted" : "text" };
   const role = word ? textLine(word, style, width) : null;
   if (hidden.includes("epochs") || (epoch === 0 && (role || look === "Off")))

@@ -5,7 +5,7 @@ import { formatZxid, formatZxidHex } from "../../i18n/format";
 import { isKey, t } from "../../i18n/t.svelte";
 import { blockedPorts } from "../../engine/model/picture/blocked-ports";
 import { called, hostName, isVoter, serverHost } from "../../engine/model/hosts";
-import type { Picture } from "../../engine/model/picture/picture";
+import type { Picture, ShownServer } from "../../engine/model/picture/picture";
 import { isUncommitted } from "../../engine/model/picture/uncommitted-writes";
 import { messageName } from "../pieces/message";
 import { roleOf } from "../pieces/server";
@@ -65,9 +65,10 @@ export function explainHost(host: Host, context: Context): Explanation[] {
 function explainServer(
   kind: string,
   arg: string | undefined,
-  frame: ServerFrame,
+  frame: ShownServer,
   { picture, path }: Context,
 ): Explanation | null {
+  if (frame.observation) return kind === "host" ? frame.observation : null;
   const { sid, up, paxos, log, deposed } = frame;
   const server = called(serverHost(sid), picture.servers);
   if (paxos) {

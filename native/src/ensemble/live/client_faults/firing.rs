@@ -36,7 +36,7 @@ const EXPIRY_NOTICE: Duration = Duration::from_millis(250);
 pub fn admit(live: &Arc<Live>, link: Link, arrival: Arrival) -> Option<RequestId> {
     let held = HeldRequest::new(live, link, arrival);
     let Arrival { session, ref request, is_held, .. } = held.arrival;
-    let is_page = session.is_some_and(|id| live.gateway.owns_session(SessionId(id)));
+    let is_page = session.is_some_and(|id| live.api.gateway.owns_session(SessionId(id)));
     if !is_page
         && !request.is_on_session()
         && let Some(session) = session

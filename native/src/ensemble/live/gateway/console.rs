@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use tokio::time::timeout;
 use zablab_core::client::{CallError, WatchView};
 use zablab_core::types::Path;
-use zablab_core::wire::client::{EventType, Request, Response, WatcherType};
+use zablab_core::wire::client::{ErrorCode, EventType, Request, Response, WatcherType};
 use zablab_core::zkcli::output::CommandOutput;
 use zablab_core::zkcli::pasted::read_commands;
 use zablab_core::zkcli::transcript::{ConsoleHint, Transcript};
@@ -114,10 +114,17 @@ pub async fn run(page: &Page) {
                 Ok(output) => state.transcript.output(output, state.prints_watches),
                 Err(error) => state.transcript.error(error),
             }
+            if state.refuses_writes() && result.as_ref().is_err_and(is_refused_write) {
+                state.transcript.writes_refused();
+            }
             state.is_busy = false;
             state.next_number = history.next_number();
         });
     }
+}
+
+fn is_refused_write(error: &CliError) -> bool {
+    matches!(error, CliError::Refused { code, .. } if *code == ErrorCode::NotReadOnly.to_wire())
 }
 
 fn memory_size(line: &str) -> usize {

@@ -1,18 +1,20 @@
 //! The writes of the tree browser. Data is always in base64.
 
+use std::sync::atomic::{AtomicUsize, Ordering};
+
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
 use serde::Deserialize;
 use serde_json::Value;
-use zablab_core::client::parse_acl;
+use zablab_core::client::{CallError, WatchView, parse_acl};
 use zablab_core::limits::JUTE_MAX_BUFFER;
-use zablab_core::types::Xid;
+use zablab_core::types::{Path, Xid};
 use zablab_core::wire::client::{
     self as wire, CreateMode, CreateTtlRequest, Request, Response, SetDataRequest, encode_request,
 };
 use zablab_core::zkcli::output::CommandOutput;
-use zablab_core::zkcli::{CliError, CliSession, Command};
+use zablab_core::zkcli::{CliError, CliSession, Command, Root};
 
 use super::{outcome_json, unexpected_response};
 use crate::ensemble::live::api::ApiError;
@@ -44,10 +46,11 @@ pub struct SetRequest {
 #[derive(Deserialize)]
 pub struct DeleteRequest {
     path: String,
-    /// The expected data version. A recursive delete ignores it.
+    /// The expected data version. The delete of a subtree ignores it.
     version: i32,
+    /// The number of descendants that the user has agreed to delete with the znode.
     #[serde(default)]
-    recursive: bool,
+    descendants: usize,
 }
 
 /// The body of a `count` request.
@@ -98,11 +101,12 @@ pub async fn set(connection: &Connection, request: SetRequest) -> Result<Value, 
     Ok(outcome_json(send(connection, &request.path, set).await))
 }
 
-/// Deletes a znode, or a subtree as `deleteall` does.
+/// Deletes a znode, or a subtree as `deleteall` does. If the znode has more descendants than the
+/// request says, the error is `NOTEMPTY`, and nothing is deleted.
 pub async fn delete(connection: &Connection, request: DeleteRequest) -> Value {
-    let DeleteRequest { path, version, recursive } = request;
-    if recursive {
-        return outcome_json(delete_subtree(connection, path).await);
+    let DeleteRequest { path, version, descendants } = request;
+    if descendants > 0 {
+        return outcome_json(delete_subtree(connection, path, descendants).await);
     }
     let delete = wire::DeleteRequest { path: path.as_str().into(), version };
     outcome_json(send(connection, &path, Request::Delete(delete)).await)
@@ -114,9 +118,55 @@ pub async fn count(connection: &Connection, request: CountRequest) -> Value {
     outcome_json(send(connection, &request.path, count).await)
 }
 
-async fn delete_subtree(connection: &Connection, path: String) -> Result<CommandOutput, CliError> {
+/// `deleteall` lists the whole subtree first, and then deletes only the znodes that it has listed.
+async fn delete_subtree(
+    connection: &Connection,
+    path: String,
+    descendants: usize,
+) -> Result<CommandOutput, CliError> {
     let command = Command::parse(&["deleteall".into(), path], |_| {})?;
-    command.run(connection).await.unwrap_or(Ok(CommandOutput::Done))
+    let session = LimitedListing { connection, listed: AtomicUsize::new(0), limit: descendants };
+    command.run(&session).await.unwrap_or(Ok(CommandOutput::Done))
+}
+
+/// A session whose listings fail once they have returned more than `limit` children in total.
+struct LimitedListing<'a> {
+    connection: &'a Connection,
+    listed: AtomicUsize,
+    limit: usize,
+}
+
+impl CliSession for LimitedListing<'_> {
+    async fn call(&self, root: Root, request: Request) -> Result<Response, CallError> {
+        let response = self.connection.call(root, request).await?;
+        if let Response::Children2 { children, .. } = &response {
+            let before = self.listed.fetch_add(children.len(), Ordering::Relaxed);
+            if before + children.len() > self.limit {
+                return Err(CallError::Refused { code: wire::ErrorCode::NotEmpty.to_wire() });
+            }
+        }
+        Ok(response)
+    }
+
+    fn chroot(&self) -> &str {
+        self.connection.chroot()
+    }
+
+    async fn has_server(&self) -> bool {
+        self.connection.has_server().await
+    }
+
+    async fn watches(&self) -> Vec<WatchView> {
+        self.connection.watches().await
+    }
+
+    async fn remove_watches_locally(&self, path: Path, kind: wire::WatcherType) {
+        self.connection.remove_watches_locally(path, kind).await;
+    }
+
+    async fn read_file(&self, _: &str) -> Result<String, String> {
+        Err("a delete reads no file".into())
+    }
 }
 
 async fn send(

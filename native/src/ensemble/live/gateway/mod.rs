@@ -16,23 +16,27 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use axum::http::StatusCode;
 use serde::Deserialize;
 use serde_json::{Value, json};
-use zablab_core::config::HostPort;
+use zablab_core::client::ConnectString;
 use zablab_core::types::SessionId;
 use zablab_core::zkcli::CliError;
 use zablab_core::zkcli::output::CommandOutput;
 
 use self::page::Page;
 use super::api::{ApiError, ApiRequest};
+use crate::tools::shell::connection::SessionOptions;
 use crate::tools::shell::json::{error_json, output_json};
+use crate::tools::shell::security::Security;
 
 /// The prefix of the routes, relative to `/live/`.
 pub const PREFIX: &str = "session/";
 /// Runtime limit (live mode): Pages with a client session. Further pages show an error.
 const PAGES_MAX: usize = 16;
+/// Short enough to leave a paused server within 10 s, and long enough to keep pings rare.
+const SESSION_TIMEOUT_MS: u32 = 15_000;
 
 /// The client sessions of all open pages.
 pub struct Gateway {
-    servers: Vec<HostPort>,
+    options: SessionOptions,
     pages: Mutex<Pages>,
 }
 
@@ -55,9 +59,18 @@ struct PageRequest {
 }
 
 impl Gateway {
-    /// Creates a gateway to the servers with these client addresses.
-    pub fn new(servers: Vec<HostPort>) -> Gateway {
-        Gateway { servers, pages: Mutex::default() }
+    /// Creates a gateway to these servers. Without `allows_writes`, its sessions send only reads,
+    /// whichever operation or console command asks.
+    pub fn new(hosts: ConnectString, security: Security, allows_writes: bool) -> Gateway {
+        let options = SessionOptions {
+            hosts,
+            timeout_ms: SESSION_TIMEOUT_MS,
+            read_only: false,
+            refuses_writes: !allows_writes,
+            wait_for_connection: true,
+            security,
+        };
+        Gateway { options, pages: Mutex::default() }
     }
 
     /// Handles `POST /live/session/OPERATION`.
@@ -119,7 +132,7 @@ impl Gateway {
             return Err(ApiError::new(StatusCode::CONFLICT, "too-many-pages", message));
         }
 
-        let page = Arc::new(Page::new(self.servers.clone()));
+        let page = Arc::new(Page::new(self.options.clone()));
         pages.last_id += 1;
         let id = pages.last_id;
         pages.by_id.insert(id, Arc::downgrade(&page));

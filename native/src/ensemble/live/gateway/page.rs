@@ -8,8 +8,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep, sleep_until, timeout};
-use zablab_core::client::{Chroot, ConnectString, SessionState};
-use zablab_core::config::HostPort;
+use zablab_core::client::SessionState;
 use zablab_core::types::{Path, SessionId};
 use zablab_core::wire::client::EventType;
 use zablab_core::zkcli::output::{format_event, format_prompt, format_watch_event, state_name};
@@ -18,8 +17,6 @@ use zablab_core::zkcli::transcript::Transcript;
 use super::transcript::PendingOutput;
 use crate::tools::shell::connection::{Caller, Connection, Notification, SessionOptions};
 
-/// Short enough to leave a paused server within 10 s, and long enough to keep pings rare.
-const SESSION_TIMEOUT_MS: u32 = 15_000;
 /// How long a poll waits for a change.
 const POLL_WAIT: Duration = Duration::from_secs(1);
 /// How long a poll collects further changes after the first. This also limits the rate of polls.
@@ -44,13 +41,15 @@ pub struct State {
     revision: u64,
     last_poll: Instant,
     is_open: bool,
-    servers: Vec<HostPort>,
+    options: SessionOptions,
     /// Counts sessions, so that late notifications from a replaced session are ignored.
     generation: u64,
     session_state: SessionState,
     session: Option<SessionId>,
     /// The index of the current or last server.
     server: Option<usize>,
+    /// Why a server has refused the credentials of the session.
+    login_error: Option<String>,
     /// The reads of the tree browser that are out of date.
     pub changes: Changes,
     /// The console output that the page has not acknowledged.
@@ -85,17 +84,18 @@ pub struct PollRequest {
 }
 
 impl Page {
-    /// Opens a session with one of `servers`.
-    pub fn new(servers: Vec<HostPort>) -> Page {
+    /// Opens a session with one of the servers.
+    pub fn new(options: SessionOptions) -> Page {
         let state = watch::Sender::new(State {
             revision: 0,
             last_poll: Instant::now(),
             is_open: true,
-            servers,
+            options,
             generation: 0,
             session_state: SessionState::Connecting,
             session: None,
             server: None,
+            login_error: None,
             changes: Changes::default(),
             transcript: PendingOutput::default(),
             queue: VecDeque::new(),
@@ -156,8 +156,10 @@ impl Page {
     /// Replaces sessions that the servers have ended. Returns when the page has gone away.
     pub async fn maintain_session(&self) {
         let deadline = || self.state.borrow().last_poll + PAGE_TIMEOUT;
+        // A new session would log in with the same credentials.
         let has_ended = |state: &State| {
             matches!(state.session_state, SessionState::Expired | SessionState::AuthFailed)
+                && state.login_error.is_none()
         };
         while self.is_open() && Instant::now() < deadline() {
             let wake_at = deadline();
@@ -194,25 +196,17 @@ impl Page {
 
 fn open_session(sender: &watch::Sender<State>) -> Arc<Connection> {
     let mut generation = 0;
-    let mut servers = Vec::new();
     sender.send_modify(|state| {
         state.revision += 1;
         state.generation += 1;
         state.session_state = SessionState::Connecting;
         state.session = None;
+        state.login_error = None;
         state.changes.all = true;
         generation = state.generation;
-        servers = state.servers.clone();
     });
 
-    let options = SessionOptions {
-        hosts: ConnectString { servers, chroot: Chroot::default() },
-        timeout_ms: SESSION_TIMEOUT_MS,
-        read_only: false,
-        wait_for_connection: true,
-        refuses_writes: false,
-        security: Default::default(),
-    };
+    let options = sender.borrow().options.clone();
     let sender = sender.clone();
     Arc::new(Connection::open_in_order(options, move |notification| {
         sender.send_modify(|state| {
@@ -227,14 +221,23 @@ fn open_session(sender: &watch::Sender<State>) -> Arc<Connection> {
 impl State {
     /// Returns zkCli's prompt, with the address of the current or last server.
     pub fn prompt(&self) -> String {
-        let address = self.server.map_or("localhost".into(), |at| self.servers[at].to_string());
+        let address = self.server_address().unwrap_or_else(|| "localhost".into());
         format_prompt(&address, self.session_state, self.next_number)
+    }
+
+    /// Returns whether the session sends only reads.
+    pub fn refuses_writes(&self) -> bool {
+        self.options.refuses_writes
+    }
+
+    fn server_address(&self) -> Option<String> {
+        self.server.map(|at| self.options.hosts.servers[at].to_string())
     }
 
     fn on_notification(&mut self, notification: Notification) {
         match notification {
             Notification::State(state) => self.on_state_change(state),
-            Notification::LoginFailed(_) => {}
+            Notification::LoginFailed(error) => self.login_error = Some(error)
             Notification::Watch { kind, path, zxid, watchers } => {
                 let is_for = |caller| watchers.iter().any(|&call| Caller::of(call) == caller);
                 if is_for(Caller::Shell) && self.prints_watches {
@@ -274,7 +277,8 @@ impl State {
             "revision": self.revision,
             "state": state_name(self.session_state),
             "session": self.session.map(|id| id.to_string()),
-            "server": self.server.map(|at| self.servers[at].to_string()),
+            "server": self.server_address(),
+            "loginError": self.login_error,
             "changed": { "all": all, "children": list(children), "data": list(data) },
             "console": {
                 "from": self.transcript.first_number(),

@@ -18,7 +18,8 @@ pub struct PendingOutput {
     bytes: usize,
 }
 
-/// A [`ConsoleEntry`] as JSON, which can also have the hint `sessionReplaced`.
+/// A [`ConsoleEntry`] as JSON, which can also have the hints `sessionReplaced` and
+/// `writesRefused`.
 #[derive(Default, Serialize)]
 pub struct Entry {
     kind: String,
@@ -49,8 +50,16 @@ impl PendingOutput {
 
     /// Reports that the servers ended the session, and that a new one was opened.
     pub fn session_replaced(&mut self) {
-        let hint = Some("sessionReplaced".into());
-        self.store(Entry { kind: "hint".into(), hint, ..Entry::default() });
+        self.store_hint("sessionReplaced");
+    }
+
+    /// Reports that the last command has failed because the session sends only reads.
+    pub fn writes_refused(&mut self) {
+        self.store_hint("writesRefused");
+    }
+
+    fn store_hint(&mut self, name: &str) {
+        self.store(Entry { kind: "hint".into(), hint: Some(name.into()), ..Entry::default() });
     }
 
     fn store(&mut self, entry: Entry) {

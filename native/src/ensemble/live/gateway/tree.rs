@@ -81,7 +81,7 @@ pub async fn read(page: &Page, request: ReadRequest) -> Result<Value, ApiError> 
         remove_watches(&connection, |watch| !wanted.contains(&(watch.kind, &*watch.path))).await;
     }
 
-    let existing = watches_of(&connection.watches().await, Caller::Browser);
+    let existing = watches_of(&connection.relative_watches().await, Caller::Browser);
     let mut results = Vec::new();
     let mut bytes = 0;
     for read in &request.reads {
@@ -138,7 +138,7 @@ async fn perform(
 
 /// Removes the selected watches of the tree browser, except those that the console shares.
 pub async fn remove_watches(connection: &Connection, is_selected: impl Fn(&WatchView) -> bool) {
-    let mut watches = connection.watches().await;
+    let mut watches = connection.relative_watches().await;
     let shared = watches_of(&watches, Caller::Shell);
     watches.retain(is_selected);
     for (kind, path) in watches_of(&watches, Caller::Browser).difference(&shared) {

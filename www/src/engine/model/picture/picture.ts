@@ -55,6 +55,8 @@ export type FlightNow = {
 export type ShownServer = ServerFrame & {
   /** True if the log is unknown: the status has no current state of this real server. */
   isUnknown?: boolean;
+  /** What is known about a watched server. It replaces the explanation of a role. */
+  observation?: { name: string; text: string };
 };
 
 /** The fields `K` are absent while they are unknown. */
@@ -137,6 +139,8 @@ export type Picture = {
   real?: boolean;
   /** True if this shows a live ensemble's status, to which the recorded frames do not lead. */
   isFromStatus?: boolean;
+  /** True if the real servers are only observed, so that there are no actions. */
+  isWatched?: boolean;
 };
 
 /** The selected object. `flight` is a message, and `way` the link between two hosts. */

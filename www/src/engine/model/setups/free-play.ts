@@ -23,14 +23,15 @@ export function homeOrder(sids: readonly number[]): number[] {
   return [...new Set([...sids.slice(1, 2), ...sids.slice(-1), ...sids.slice(2), ...sids])];
 }
 
-export function freePlayScript(size: FreePlaySize): string {
+/** `settings` are further `given` lines. */
+export function freePlayScript(size: FreePlaySize, settings: readonly string[] = []): string {
   const homes = homeOrder(Array.from({ length: size.servers }, (_, index) => index + 1));
   const connects = Array.from({ length: size.clients }, (_, index) => {
     const first = index % homes.length;
     const servers = [...homes.slice(first), ...homes.slice(0, first)];
     return `c${index + 1}: connect ${servers.join()} ${LASTING_SESSION}`;
   });
-  return [`${scriptOf({ ...DEFAULT, ...size })}given established`, ...connects, FIRST_WRITE].join(
+  return [`${scriptOf({ ...DEFAULT, ...size })}given established`, ...settings, ...connects, FIRST_WRITE].join(
     "\n",
   );
 }

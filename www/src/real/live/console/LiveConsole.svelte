@@ -23,6 +23,7 @@
   let panel = $state<ConsolePanel>();
 
   function explain(hint: Hint): string {
+    if (hint === "writesRefused") return t("gateway.hint.writesRefused");
     if (hint === "sessionReplaced" || hint === "ttlDisabled" || hint === "unknownCommand") {
       return t(`gateway.hint.${hint}`);
     }
@@ -68,7 +69,7 @@
       {/if}
     </p>
   {/snippet}
-  <p>{t("gateway.console.intro")}</p>
+  <p>{t(live.allowsWrites ? "gateway.console.intro" : "gateway.console.introReadOnly")}</p>
   <TranscriptEntries
     entries={output.entries}
     discarded={output.discarded}
@@ -82,7 +83,7 @@
       <button class="button quiet" onclick={() => input.discard()}>{t("console.discard")}</button>
     </p>
   {/if}
-  {#if session.problem}<SessionNotice {session} />{/if}
+  {#if session.problem || session.loginError}<SessionNotice {session} />{/if}
   {#if input.error}
     <div role="alert">{t("gateway.failed", { message: input.error })}</div>
   {/if}

@@ -1,6 +1,7 @@
 <!-- Explains why the page's session cannot be used, or that it was replaced. -->
 <script lang="ts">
   import { t } from "../../../i18n/t.svelte";
+  import { liveCommand } from "../command";
   import type { PageSession } from "./page-session.svelte";
 
   let { session }: { session: PageSession } = $props();
@@ -11,10 +12,12 @@
     <p>
       {t(
         session.problem.code === "too-many-pages" ? "gateway.tooManyPages" : "gateway.unreachable",
+        { command: liveCommand() },
       )}
     </p>
-  {:else if session.state === "Closed"}
-    <p>{t("gateway.closed")}</p>
+  {:else if session.state === "Closed" || session.loginError !== null}
+    {const { loginError: message } = $derived(session)}
+    <p>{message === null ? t("gateway.closed") : t("gateway.loginFailed", { message })}</p>
     <button class="button" onclick={() => void session.call("reconnect")}>
       {t("gateway.reconnect")}
     </button>

@@ -16,6 +16,8 @@ export class PageSession {
   server = $state<string | null>(null);
   /** Why `zablab up` does not provide a session. */
   problem = $state.raw<LiveError | null>(null);
+  /** Why a server has refused the credentials. Only the user can then open a new session. */
+  loginError = $state<string | null>(null);
   /** True if an earlier session has ended, until the user dismisses the notice. */
   replaced = $state(false);
   /** Aborted when the live page is disposed. */
@@ -110,6 +112,7 @@ export class PageSession {
     this.state = reply.state;
     this.id = reply.session;
     this.server = reply.server;
+    this.loginError = reply.loginError;
     this.output.append(reply.console);
   }
 

@@ -39,6 +39,7 @@ export type Changes = { all: boolean; children: string[]; data: string[] };
 export type Hint =
   | "sessionEnded"
   | "sessionReplaced"
+  | "writesRefused"
   | "connectionLoss"
   | "ttlDisabled"
   | "unknownCommand"
@@ -55,6 +56,8 @@ export type PollReply = {
   session: string | null;
   /** The address of the current or last server. */
   server: string | null;
+  /** Why a server has refused the credentials of `zablab watch`. */
+  loginError: string | null;
   changed: Changes;
   console: { from: number; entries: Entry[]; prompt: string; busy: boolean; queued: number };
 };

@@ -6,6 +6,8 @@ import type { ServerStatus } from "../status-types";
 /** `left` is omitted if both texts do not fit. */
 export type Footer = { left: string; right: string };
 
+export const FOOTER = { size: 12, weight: 500, fill: "muted" };
+
 /** The state of a process, unless it is running normally. */
 export function processNote({ process, killed, stale, state }: ServerStatus): string | null {
   if (process === "paused") return t("live.process.paused");

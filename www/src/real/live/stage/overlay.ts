@@ -8,13 +8,11 @@ import type { Note } from "../../../stage/ensemble/notes";
 import type { Item, Overlay } from "../../../stage/ensemble/scene-items";
 import type { LiveEnsemble } from "../live-ensemble.svelte";
 import type { Status } from "../status-types";
-import { type Footer, presentFooter, recordedFooter } from "./footer";
+import { FOOTER, type Footer, presentFooter, recordedFooter } from "./footer";
 import { presentDetail, recordedDetail, type SessionLabels, sessionNotes } from "./session-figure";
 
 /** What the page knows besides the picture. `status` is null unless the picture shows the present. */
 type Context = { status: Status | null; ownSession: Hex | null; replaying: boolean };
-
-const FOOTER = { size: 12, weight: 500, fill: "muted" };
 
 /** The overlay for a saved recording. */
 export const RECORDED_OVERLAY = overlayOf({ status: null, ownSession: null, replaying: true });

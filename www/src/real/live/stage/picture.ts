@@ -25,8 +25,56 @@ import { withoutProtectedValues } from "./protected-values";
 export const CLIENTS_SHOWN = 6;
 
 const NO_ZXID = parseZxid("0x0");
-const NO_DATA = new DataHistory().at([], 0);
-const NO_STEP = emptyFrame(0, 0);
+
+/** The present of real servers, before anything is known about them. */
+export const BLANK_PICTURE: Picture = {
+  cursor: { branch: 0, position: 0, fraction: 0 },
+  at_us: 0,
+  servers: [],
+  clients: [],
+  deadlines: [],
+  running: new Map(),
+  heard: () => undefined,
+  pulses: () => [],
+  cuts: [],
+  faults: null,
+  ensemble: null,
+  facts: NO_FACTS,
+  data: new DataHistory().at([], 0),
+  voteSwitches: new Map(),
+  expiredAt: new Map(),
+  firstServers: new Map(),
+  flights: [],
+  narrated: null,
+  frame: emptyFrame(0, 0),
+  broken: [],
+  real: true,
+  isFromStatus: true,
+};
+
+/** A server that serves. The stage reads none of the fields that a status leaves empty. */
+export const BLANK_STATE: Omit<ServerState, "role" | "leader" | "epochs"> = {
+  phase: "Broadcast",
+  serving: true,
+  read_only: false,
+  members: null,
+  round: "0x0",
+  vote: null,
+  last_logged: NO_ZXID,
+  last_applied: NO_ZXID,
+  last_durable: NO_ZXID,
+  last_processed: NO_ZXID,
+  min_committed_log: NO_ZXID,
+  max_committed_log: NO_ZXID,
+  tally: [],
+  tray: null,
+  learners: [],
+  sessions: [],
+  nodes: 0,
+  watches: 0,
+  timers: [],
+  timer: null,
+};
 
 /** The oldest open sessions, so that short-lived ones do not move the others, and the selected one. */
 function shownClients(
@@ -95,14 +143,9 @@ export function statusPicture(
   const clients = shownClients(clientFrames(status, names), selection, hiddenSession);
   const voters = status.servers.filter(({ observer }) => !observer);
   return {
-    cursor: { branch: 0, position: 0, fraction: 0 },
-    at_us: 0,
+    ...BLANK_PICTURE,
     servers,
     clients,
-    deadlines: [],
-    running: new Map(),
-    heard: () => undefined,
-    pulses: () => [],
     cuts: status.blocked.map(({ from, to }) => ({ from: serverHost(from), to: serverHost(to) })),
     faults: {
       voters: voters.map(({ id }) => id),
@@ -114,18 +157,9 @@ export function statusPicture(
     },
     ensemble: ensembleFrame(status, voters),
     facts: { ...NO_FACTS, columns: columnsOf(zxids, servers) },
-    data: NO_DATA,
-    voteSwitches: new Map(),
-    expiredAt: new Map(),
     firstServers: new Map(
       clients.flatMap(({ host, server }) => (server === null ? [] : [[host, server]])),
     ),
-    flights: [],
-    narrated: null,
-    frame: NO_STEP,
-    broken: [],
-    real: true,
-    isFromStatus: true,
   };
 }
 
@@ -200,17 +234,15 @@ function serverFrame(server: ServerStatus, zxids: LogColumns["zxids"]): ShownSer
   };
 }
 
-/** The stage reads none of the fields that stay empty. */
 function serverState(state: ReportedState): ServerState {
   const { vote } = state;
   const round = `0x${state.round.toString(16)}`;
   return {
+    ...BLANK_STATE,
     role: state.role,
     phase: state.phase,
     leader: state.leader,
     serving: state.serving,
-    read_only: false,
-    members: null,
     epochs: { accepted: state.acceptedEpoch, current: state.currentEpoch },
     round,
     vote: vote && {
@@ -221,18 +253,8 @@ function serverState(state: ReportedState): ServerState {
     },
     last_logged: parseZxid(state.lastLogged),
     last_applied: parseZxid(state.lastCommitted),
-    last_durable: NO_ZXID,
-    last_processed: NO_ZXID,
-    min_committed_log: NO_ZXID,
-    max_committed_log: NO_ZXID,
-    tally: [],
-    tray: null,
-    learners: [],
-    sessions: [],
     nodes: state.znodes,
     watches: state.watches,
-    timers: [],
-    timer: null,
   };
 }
 

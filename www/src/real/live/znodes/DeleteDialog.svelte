@@ -31,7 +31,7 @@
 
   async function remove(): Promise<ZkError | undefined> {
     const parent = parentOf(path);
-    const error = await browser.delete(path, version, count > 0);
+    const error = await browser.delete(path, version, count);
     if (error) await recount();
     else ondelete(parent);
     return error;

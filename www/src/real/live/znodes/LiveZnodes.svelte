@@ -118,9 +118,11 @@
         aria-label={t("gateway.search")}
         bind:value={search.query}
       />
+      {#if live.allowsWrites}
       <button type="button" class="button" onclick={() => (dialog = "create")}>
         {t("data.form.new")}
       </button>
+      {/if}
     </form>
   </div>
   {#if search.active}
@@ -150,10 +152,10 @@
     />
   {/if}
   {#if tree.selected === null}
-    <p class="muted">{t("gateway.select")}</p>
+    <p class="muted">{t(live.allowsWrites ? "gateway.select" : "gateway.selectReadOnly")}</p>
   {:else}
     {#key tree.selected}
-      <SelectedZnode {browser} path={tree.selected} ondelete={() => (dialog = "delete")} />
+      <SelectedZnode {browser} path={tree.selected} isEditable={live.allowsWrites} ondelete={() => (dialog = "delete")} />
     {/key}
   {/if}
 </div>

@@ -11,9 +11,10 @@
   import type { ZnodeBrowser } from "./znode-browser.svelte";
   import { explainError } from "./errors";
   import ValueEditor from "./ValueEditor.svelte";
+  import ValueField from "./ValueField.svelte";
 
-  type Props = { browser: ZnodeBrowser; path: string; ondelete: () => void };
-  let { browser, path, ondelete }: Props = $props();
+  type Props = { browser: ZnodeBrowser; path: string; isEditable: boolean; ondelete: () => void };
+  let { browser, path, isEditable, ondelete }: Props = $props();
 
   const { value, acl, stat } = $derived(browser.tree.details);
   const hasDraft = $derived(browser.drafts.has(path));
@@ -50,12 +51,16 @@
   <header>
     <h2 class="mono"><bdi>{path}</bdi></h2>
     {@render tool("restart", t("gateway.reload"), () => browser.tree.refresh(path))}
-    {#if path !== ROOT && !isMissing}
+    {#if isEditable && path !== ROOT && !isMissing}
       {@render tool("wipe", t("gateway.delete.open"), ondelete)}
     {/if}
   </header>
   {#if value?.error}<p class="znode-error" role="status">{explain(value.error)}</p>{/if}
-  {#if value?.result || hasDraft}<ValueEditor {browser} {path} stored={value?.result} />{/if}
+  {#if !isEditable}
+    {#if value?.result}<ValueField bytes={value.result.bytes} />{/if}
+  {:else if value?.result || hasDraft}
+    <ValueEditor {browser} {path} stored={value?.result} />
+  {/if}
   <ZnodeMetadata statTitle="Stat" stat={stat && statFieldsOf(stat)} acl={entries} />
 </section>
 

@@ -18,8 +18,9 @@
   type Props = {
     /** The stored bytes, or those of `edit`. Null if `edit` is not valid. */
     bytes: Uint8Array | null;
-    edit: Edit | undefined;
-    onedit: (edit: Edit) => void;
+    edit?: Edit | undefined;
+    /** Without it, the value is read-only. */
+    onedit?: (edit: Edit) => void;
   };
   let { bytes, edit, onedit }: Props = $props();
 
@@ -64,7 +65,7 @@
     if (!shown) return;
     const changed = { ...shown, text };
     if (changed.outside) pageStart = startOf(changed);
-    onedit(changed);
+    onedit?.(changed);
   }
 
   function scrollToStartOfPage(area: HTMLElement): void {
@@ -105,7 +106,7 @@
     spellcheck="false"
     dir="ltr"
     style:text-wrap="wrap"
-    readonly={!shown}
+    readonly={!shown || !onedit}
     aria-invalid={!bytes}
     aria-describedby="{id}-remark"
     value={text}
@@ -142,7 +143,7 @@
     </div>
   {:else if isPreview}
     <button type="button" class="button" onclick={() => (showsAll = true)}>
-      {t("gateway.value.showAll")}
+      {t(onedit ? "gateway.value.showAll" : "gateway.value.showAllReadOnly")}
     </button>
   {/if}
 </div>

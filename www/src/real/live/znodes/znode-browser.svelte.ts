@@ -60,8 +60,9 @@ export class ZnodeBrowser {
     return outcome;
   }
 
-  async delete(path: string, version: number, recursive: boolean): Promise<ZkError | undefined> {
-    const { error } = await this.session.call("delete", { path, version, recursive });
+  /** Fails with NOTEMPTY, and deletes nothing, if the znode has more than `descendants`. */
+  async delete(path: string, version: number, descendants: number): Promise<ZkError | undefined> {
+    const { error } = await this.session.call("delete", { path, version, descendants });
     if (error) return error;
     this.drafts.delete(path);
     this.tree.refreshChildren(parentOf(path));
