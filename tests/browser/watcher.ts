@@ -55,7 +55,7 @@ export const znodeRow = (page: Page, path: string): Locator =>
   page.locator(`[role=treeitem][title="${path}"]`);
 
 export async function openTab(page: Page, tab: "events" | "details" | "znodes"): Promise<void> {
-  const inspect = page.getByRole("button", { name: say("inspector.open") });
+  const inspect = page.getByRole("button", { name: say("header.inspect") });
   if ((await inspect.getAttribute("aria-expanded")) === "false") await inspect.click();
   await page.getByRole("tab", { name: say(`inspector.tab.${tab}`) }).click();
 }

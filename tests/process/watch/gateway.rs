@@ -122,7 +122,7 @@ fn under_a_chroot_only_the_shown_znodes_stay_watched() {
         let reads = json!([{ "kind": "data", "path": path }]);
         watch.post("read", json!({ "reads": reads, "watch": reads }));
     }
-    let watches = four_letter(loopback(server.port), "wchp").expect("an answer");
+    let watches = four_letter(server.port, "wchp").expect("an answer");
     assert!(watches.contains("/app/b") && !watches.contains("/app/a"), "{watches}");
 
     server.cli("set /app/b x\n");
