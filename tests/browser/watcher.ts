@@ -47,8 +47,8 @@ export const serverIn = (page: Page, id: number, state: Key): Locator =>
 export function successorLine(page: Page, previous: number): Locator {
   const args = { server: "@", epoch: "@", seconds: "@", previous: `S${previous}` };
   const text = say("watch.line.successor", { ...args, previousEpoch: "@" });
-  const pattern = text.split("@").map((part) => RegExp.escape(part));
-  return page.getByRole("log").getByText(new RegExp(pattern.join("\\S+")));
+  const parts = text.split("@").map((part) => page.getByRole("listitem").filter({ hasText: part }));
+  return parts.reduce((all, one) => all.and(one), page.getByRole("log").getByRole("listitem"));
 }
 
 export const znodeRow = (page: Page, path: string): Locator =>

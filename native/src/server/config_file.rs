@@ -18,8 +18,8 @@ use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 
 use zablab_core::config::{
-    ConfigError, ConfigLoadError, DataConfig, DynamicConfig, Ensemble, HostPort, ServerConfig, Sources,
-    dynamic, encoding,
+    ConfigError, ConfigLoadError, DataConfig, DynamicConfig, Ensemble, HostPort, ServerConfig,
+    Sources, dynamic, encoding,
 };
 
 pub use self::java_options::{Variable, script_variables};

@@ -18,7 +18,15 @@ function server(id: number, state: WatchedServer["state"], more = {}): WatchedSe
 }
 
 const member = (id: number, more = {}): Member => {
-  return { id, host: `zoo${id}`, observer: false, group: null, weight: null, listed: true, ...more };
+  return {
+    id,
+    host: `zoo${id}`,
+    observer: false,
+    group: null,
+    weight: null,
+    listed: true,
+    ...more,
+  };
 };
 
 const WATCHED: Watched = {

@@ -66,7 +66,9 @@ pub fn check(head: &Parts, port: u16, token: &Token, command: &str) -> Result<()
         Some((scheme, sent)) if scheme.eq_ignore_ascii_case("bearer") && token.matches(sent) => {
             Ok(())
         }
-        _ => Err(format!("missing or invalid token: use the address that `zablab {command}` printed")),
+        _ => Err(format!(
+            "missing or invalid token: use the address that `zablab {command}` printed"
+        )),
     }
 }
 

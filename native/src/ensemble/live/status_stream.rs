@@ -23,20 +23,23 @@ pub struct StatusCache(Mutex<Option<(Instant, Bytes)>>);
 
 /// Yields a document whenever the status changes, and an empty line while it does not.
 pub fn follow<S: Source>(source: Arc<S>) -> impl Stream<Item = Bytes> + Send {
-    stream::unfold((source, Bytes::new(), Instant::now()), |(source, previous, mut due)| async move {
-        let heartbeat = Instant::now() + HEARTBEAT_INTERVAL;
-        loop {
-            sleep_until(due).await;
-            let (expires, line) = cached(&*source).await;
-            due = expires;
-            if line != previous {
-                return Some((line.clone(), (source, line, due)));
+    stream::unfold(
+        (source, Bytes::new(), Instant::now()),
+        |(source, previous, mut due)| async move {
+            let heartbeat = Instant::now() + HEARTBEAT_INTERVAL;
+            loop {
+                sleep_until(due).await;
+                let (expires, line) = cached(&*source).await;
+                due = expires;
+                if line != previous {
+                    return Some((line.clone(), (source, line, due)));
+                }
+                if Instant::now() >= heartbeat {
+                    return Some((Bytes::from_static(b"\n"), (source, line, due)));
+                }
             }
-            if Instant::now() >= heartbeat {
-                return Some((Bytes::from_static(b"\n"), (source, line, due)));
-            }
-        }
-    })
+        },
+    )
 }
 
 async fn cached(source: &impl Source) -> (Instant, Bytes) {

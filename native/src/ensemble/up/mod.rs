@@ -169,7 +169,10 @@ async fn supervise(
     }
     // People open the last address, and only this one has the token for the real servers.
     if has_page && !args.json {
-        print_line(args, format_args!("open {} for the lab and these servers", live.api.live_url()));
+        print_line(
+            args,
+            format_args!("open {} for the lab and these servers", live.api.live_url()),
+        );
     }
     match report_events(args, live, events).await {}
 }

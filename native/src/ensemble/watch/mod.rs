@@ -125,7 +125,11 @@ pub fn watch(args: WatchArgs) -> Result<(), Failure> {
 
 impl Watcher {
     /// Prints the state of the servers, and keeps asking them whether or not a page is open.
-    async fn start(target: Target, port: u16, allows_writes: bool) -> Result<Arc<Watcher>, Failure> {
+    async fn start(
+        target: Target,
+        port: u16,
+        allows_writes: bool,
+    ) -> Result<Arc<Watcher>, Failure> {
         let gateway = Gateway::new(target.hosts.clone(), target.security.clone(), allows_writes);
         let api = PageApi::new(port, gateway)?;
 

@@ -92,7 +92,8 @@ impl<S: Site> Routes<S> {
             return (StatusCode::METHOD_NOT_ALLOWED, [(ALLOW, "GET,HEAD")]).into_response();
         }
         match (head.uri.path(), &self.page) {
-            ("/servers", _) | ("/", None) => match self.site.server_list(self.page.is_some()).await {
+            ("/servers", _) | ("/", None) => match self.site.server_list(self.page.is_some()).await
+            {
                 Some(list) => Html(list).into_response(),
                 None => StatusCode::NOT_FOUND.into_response(),
             },

@@ -14,7 +14,8 @@ use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep_until, timeout};
 use tracing::{debug, warn};
 use zablab_core::client::{
-    CallError, CallId, Chroot, ConnectString, Effect, Input, Session, SessionState, Settings, WatchView,
+    CallError, CallId, Chroot, ConnectString, Effect, Input, Session, SessionState, Settings,
+    WatchView,
 };
 use zablab_core::config::HostPort;
 use zablab_core::process::{Output, Process};
@@ -481,10 +482,7 @@ impl Driver {
                 let addr = self.servers[server].clone();
                 let security = self.security.clone();
                 let socket_events = self.socket_events.clone();
-                self.sockets.insert(
-                    conn,
-                    SocketTask::start(conn, addr, security, socket_events),
-                );
+                self.sockets.insert(conn, SocketTask::start(conn, addr, security, socket_events));
             }
             Effect::Disconnect { conn } => self.remove_socket(conn),
             Effect::Send { conn, frame } => {
@@ -549,9 +547,7 @@ impl SocketTask {
     ) -> SocketTask {
         let (frames, queue) = mpsc::unbounded_channel();
         let task = tokio::spawn(async move {
-            let result =
-                run_socket(conn, &addr, &security, queue, &socket_events)
-                    .await;
+            let result = run_socket(conn, &addr, &security, queue, &socket_events).await;
             let end = match result {
                 Ok(()) => SocketEvent::Down,
                 Err(error) => SocketEvent::Failed(addr, error),

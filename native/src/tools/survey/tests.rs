@@ -8,7 +8,9 @@ use super::*;
 const THREE: &str = "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n";
 
 fn srvr(mode: &str, zxid: u64) -> Answer {
-    probe::parse(&format!("Zookeeper version: 3.9.5-x, built on y\nZxid: {zxid:#x}\nMode: {mode}\n"))
+    probe::parse(&format!(
+        "Zookeeper version: 3.9.5-x, built on y\nZxid: {zxid:#x}\nMode: {mode}\n"
+    ))
 }
 
 /// Each server is `HOST MODE ZXID`, or `HOST` if it does not answer. The hosts a, b, c… that answer

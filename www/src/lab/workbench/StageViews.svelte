@@ -260,24 +260,24 @@
 {/snippet}
 
 {#snippet evidence()}
-{#if customBand}
-{@render customBand()}
-{:else}
-  <LazyComponent
-    load={() => import("./LabBand.svelte")}
-    {lab}
-    {workspace}
-    {viewpoint}
-    hasLogs={!viewHasLogs}
-    hasRuleButton={!hasRuleButton}
-    fold={
-      isBandFolded
-        ? { isOpen: isEvidenceOpen, toggle: () => (isEvidenceOpen = !isEvidenceOpen) }
-        : undefined
-    }
-    onentry={onlogs}
-  />
-{/if}
+  {#if customBand}
+    {@render customBand()}
+  {:else}
+    <LazyComponent
+      load={() => import("./LabBand.svelte")}
+      {lab}
+      {workspace}
+      {viewpoint}
+      hasLogs={!viewHasLogs}
+      hasRuleButton={!hasRuleButton}
+      fold={
+        isBandFolded
+          ? { isOpen: isEvidenceOpen, toggle: () => (isEvidenceOpen = !isEvidenceOpen) }
+          : undefined
+      }
+      onentry={onlogs}
+    />
+  {/if}
 {/snippet}
 
 <div

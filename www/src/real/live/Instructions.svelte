@@ -24,7 +24,9 @@
 
 <main class="notice-page" data-reason={reason}>
   <h1>{t("nav.live")}</h1>
-  <p class="reason" role="status"><CodeText text={t(`live.help.${reason}`, { command: liveCommand() })} /></p>
+  <p class="reason" role="status">
+    <CodeText text={t(`live.help.${reason}`, { command: liveCommand() })} />
+  </p>
   {#if reason !== "connecting"}
     <StartCommand host={reason === "absent" ? undefined : window.location.host} />
     <p class="muted">{t("live.help.token")}</p>

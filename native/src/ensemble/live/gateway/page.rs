@@ -237,7 +237,7 @@ impl State {
     fn on_notification(&mut self, notification: Notification) {
         match notification {
             Notification::State(state) => self.on_state_change(state),
-            Notification::LoginFailed(error) => self.login_error = Some(error)
+            Notification::LoginFailed(error) => self.login_error = Some(error),
             Notification::Watch { kind, path, zxid, watchers } => {
                 let is_for = |caller| watchers.iter().any(|&call| Caller::of(call) == caller);
                 if is_for(Caller::Shell) && self.prints_watches {

@@ -11,7 +11,7 @@ use zablab_core::client::{WatchKind, WatchView};
 use zablab_core::types::Path;
 use zablab_core::wire::client::{Request, Response, WatcherType};
 use zablab_core::zkcli::output::{CommandOutput, DataFormat};
-use zablab_core::zkcli::{CliError, CliSession, Root};
+use zablab_core::zkcli::{CliError, Root};
 
 use super::outcome_json;
 use super::page::Page;

@@ -31,9 +31,12 @@ export function freePlayScript(size: FreePlaySize, settings: readonly string[] =
     const servers = [...homes.slice(first), ...homes.slice(0, first)];
     return `c${index + 1}: connect ${servers.join()} ${LASTING_SESSION}`;
   });
-  return [`${scriptOf({ ...DEFAULT, ...size })}given established`, ...settings, ...connects, FIRST_WRITE].join(
-    "\n",
-  );
+  return [
+    `${scriptOf({ ...DEFAULT, ...size })}given established`,
+    ...settings,
+    ...connects,
+    FIRST_WRITE,
+  ].join("\n");
 }
 
 /** Returns the size that a script was generated for, or null if it is not that of free play. */

@@ -44,7 +44,9 @@
     </dl>
   {:else}
     <Heading title={t("inspector.ensemble")} facts={[verdictOf(watched)]} />
-    {#if loginError}<p class="text-danger">{t("gateway.loginFailed", { message: loginError })}</p>{/if}
+    {#if loginError}
+      <p class="text-danger">{t("gateway.loginFailed", { message: loginError })}</p>
+    {/if}
     <Section id="watch.servers" title={t("view.servers")}>
       <ul class="inspector-list">
         {#each watched.servers as one (one.address)}

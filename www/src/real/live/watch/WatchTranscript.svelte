@@ -12,7 +12,12 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (The keyboard must be able to scroll it.) -->
-<div class={["scroller", { padded: isPadded }]} role="log" aria-label={t("transcript.label")} tabindex="0">
+<div
+  class={["scroller", { padded: isPadded }]}
+  role="log"
+  aria-label={t("transcript.label")}
+  tabindex="0"
+>
   <div>
     <p class="muted">
       {t("watch.transcript.about")}

@@ -90,8 +90,12 @@ export function watchedOverlay(watched: Watched): Overlay {
 
 /** A server without a role is drawn neither as LOOKING nor as DOWN, because both are guesses. */
 function figureOf({ id, state, epoch }: WatchedServer, content: FigureContent): FigureContent {
-  const hidden = [...content.hidden, "logs" as const, ...(epoch === null ? ["epochs" as const] : [])];
-  const figure = { ...content, sid: id ?? "?", hidden };
+  const hidden = [
+    ...content.hidden,
+    "logs" as const,
+    ...(epoch === null ? ["epochs" as const] : []),
+  ];
+  const figure: FigureContent = { ...content, sid: id ?? "?", hidden };
   if (ROLES[state]) return figure;
   if (isMode(state)) return { ...figure, look: "Plain", word: stateName(state) };
   return { ...figure, look: "Off", word: t("watch.noAnswer") };

@@ -119,9 +119,9 @@
         bind:value={search.query}
       />
       {#if live.allowsWrites}
-      <button type="button" class="button" onclick={() => (dialog = "create")}>
-        {t("data.form.new")}
-      </button>
+        <button type="button" class="button" onclick={() => (dialog = "create")}>
+          {t("data.form.new")}
+        </button>
       {/if}
     </form>
   </div>
@@ -155,7 +155,12 @@
     <p class="muted">{t(live.allowsWrites ? "gateway.select" : "gateway.selectReadOnly")}</p>
   {:else}
     {#key tree.selected}
-      <SelectedZnode {browser} path={tree.selected} isEditable={live.allowsWrites} ondelete={() => (dialog = "delete")} />
+      <SelectedZnode
+        {browser}
+        path={tree.selected}
+        isEditable={live.allowsWrites}
+        ondelete={() => (dialog = "delete")}
+      />
     {/key}
   {/if}
 </div>
