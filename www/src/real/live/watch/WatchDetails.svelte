@@ -14,6 +14,9 @@
 
   let { lab, watched }: { lab: LabWith<"select">; watched: Watched } = $props();
 
+  /** In these states, the problem quotes an error or an answer. */
+  const WITH_DETAIL = ["unresolved", "unreachable", "closed", "tls-failed", "not-zookeeper"];
+
   const { selection } = $derived(lab);
   const server = $derived(selection?.kind === "server" && serverWith(selection.sid, watched));
   const { timeouts, members, loginError } = $derived(watched);
@@ -31,7 +34,7 @@
     {const { state, zxid, problem } = $derived(server)}
     <Heading title={nameOf(server)} facts={[stateName(state)]} />
     <p>{explainState(state)}</p>
-    {#if problem}<p class="inspector-note" lang="en">({problem})</p>{/if}
+    {#if problem && WITH_DETAIL.includes(state)}<p class="inspector-note" lang="en">({problem})</p>{/if}
     <dl class="inspector-pairs">
       {@render pair(t("live.details.address"), server.address)}
       {@render pair("epoch", server.epoch)}

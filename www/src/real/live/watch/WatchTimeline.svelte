@@ -58,7 +58,9 @@
     grid-template-columns: fit-content(30%) minmax(0, 1fr);
     align-items: center;
     gap: 0.125rem 0.5rem;
+    max-height: 35dvh;
     padding: 0.375rem 1rem 0.25rem;
+    overflow-y: auto;
     font-size: var(--t-12);
     line-height: 1.125rem;
   }
