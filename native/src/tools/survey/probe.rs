@@ -12,6 +12,8 @@ use crate::server::admin::client::{self, CommandError, NOT_SERVING, NOT_WHITELIS
 
 /// How much of an unexpected answer is quoted.
 const QUOTED_CHARS_MAX: usize = 60;
+/// The record type of an alert, and the major version of TLS.
+const TLS_ALERT: &str = "\x15\x03";
 
 /// What a server has answered, or why it has not.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -109,11 +111,14 @@ pub(super) fn parse(text: &str) -> Answer {
         let problem = "the server refuses srvr; add it to 4lw.commands.whitelist";
         return Answer::without_mode(State::NotWhitelisted, problem);
     }
+    if text.starts_with(TLS_ALERT) {
+        return Answer::without_mode(State::TlsFailed, "this port needs TLS (--tls)");
+    }
 
     let Some((state, zxid)) = parse_mode(text).zip(parse_zxid(text)) else {
         let line = text.lines().next().unwrap_or_default();
         let start: String = line.chars().take(QUOTED_CHARS_MAX).collect();
-        let problem = format!("this is not a plain ZooKeeper client port: it answered {start:?}");
+        let problem = format!("this is not a ZooKeeper client port: it answered {start:?}");
         return Answer::without_mode(State::NotZookeeper, problem);
     };
 
