@@ -41,6 +41,12 @@ const WATCHED: Watched = {
     server(30, "silent"),
     server(40, "observer", { zxid: "0x500000002", epoch: 5, observer: true }),
   ],
+  roles: [
+    { role: "Leading", phase: "Broadcast" },
+    { role: "Following", phase: "Broadcast" },
+    null,
+    { role: "Observing", phase: "Broadcast" },
+  ],
   members: [member(10), member(20), member(30), member(40, { observer: true })],
   timeouts: null,
   loginError: null,

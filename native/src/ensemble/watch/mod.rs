@@ -17,6 +17,7 @@ use tokio::runtime::Builder;
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, MissedTickBehavior, interval};
 use zablab_cli::output;
+use zablab_core::trace::{Phase, Role};
 
 use self::history::{History, Observation, Timeline};
 use super::interrupt::Interrupt;
@@ -83,7 +84,16 @@ struct Status {
     allows_writes: bool,
     #[serde(flatten)]
     overview: Overview,
+    /// For each server, if it serves.
+    roles: Vec<Option<Serving>>,
     timeline: Timeline,
+}
+
+/// A server's mode in the terms of the protocol, which the stage draws.
+#[derive(Serialize)]
+struct Serving {
+    role: Role,
+    phase: Phase,
 }
 
 /// Watches an ensemble until it is interrupted.
@@ -195,10 +205,12 @@ impl Source for Watcher {
     }
 
     async fn status(&self) -> impl Serialize {
+        let overview = self.survey.overview();
         Status {
             source: Self::COMMAND,
             allows_writes: self.allows_writes,
-            overview: self.survey.overview(),
+            roles: overview.servers.iter().map(|server| serving(server.state)).collect(),
+            overview,
             timeline: self.history().timeline(),
         }
     }
@@ -213,6 +225,18 @@ impl Site for Watcher {
     async fn server_list(&self, _has_page: bool) -> Option<String> {
         None
     }
+}
+
+/// A server reports one of these modes only once it has reached the broadcast phase.
+fn serving(state: State) -> Option<Serving> {
+    let role = match state {
+        State::Leader => Role::Leading,
+        State::Follower => Role::Following,
+        State::Observer => Role::Observing,
+        State::Standalone => Role::Standalone,
+        _ => return None,
+    };
+    Some(Serving { role, phase: Phase::Broadcast })
 }
 
 fn observation(answer: &Answer, asked_at: i64) -> Observation {

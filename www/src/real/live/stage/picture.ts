@@ -53,8 +53,7 @@ export const BLANK_PICTURE: Picture = {
 };
 
 /** A server that serves. The stage reads none of the fields that a status leaves empty. */
-export const BLANK_STATE: Omit<ServerState, "role" | "leader" | "epochs"> = {
-  phase: "Broadcast",
+export const BLANK_STATE: Omit<ServerState, "role" | "phase" | "leader" | "epochs"> = {
   serving: true,
   read_only: false,
   members: null,

@@ -1,5 +1,5 @@
 // The picture of a watched ensemble: roles, zxids and silences, and nothing else.
-import type { Role, Sid } from "../../../engine/types";
+import type { Sid } from "../../../engine/types";
 import { serverHost } from "../../../engine/model/hosts";
 import type { Picture, ShownServer } from "../../../engine/model/picture/picture";
 import { formatZxid } from "../../../i18n/format";
@@ -15,12 +15,6 @@ import { parseZxid } from "../status-types";
 import { isMode, type Watched, type WatchedServer } from "./watched-types";
 import { explainState, nameOf, stateName } from "./wording";
 
-const ROLES: Partial<Record<WatchedServer["state"], Role>> = {
-  leader: "Leading",
-  follower: "Following",
-  observer: "Observing",
-  standalone: "Standalone",
-};
 /** The stage tells servers apart by their ids. Those without one get a number from here on. */
 const FIRST_STAND_IN = 2 ** 40;
 const NOTE = { size: 12, weight: 700, fill: "text" };
@@ -41,13 +35,13 @@ export function watchedPicture(watched: Watched): Picture {
 
 function serverFrame(server: WatchedServer, watched: Watched): ShownServer {
   const { state, epoch, observer } = server;
-  const role = ROLES[state];
+  const serving = watched.roles[watched.servers.indexOf(server)];
   const leader = watched.servers.find(({ address }) => address === watched.leader);
   // A server does not name its leader. Only its epoch links it to one.
   const isInEpoch = leader !== undefined && leader !== server && epoch === watched.epoch;
-  const up = role && {
+  const up = serving && {
     ...BLANK_STATE,
-    role,
+    ...serving,
     leader: isInEpoch ? sidOf(leader, watched) : null,
     epochs: { accepted: epoch ?? 0, current: epoch ?? 0 },
   };
@@ -96,7 +90,7 @@ function figureOf({ id, state, epoch }: WatchedServer, content: FigureContent): 
     ...(epoch === null ? ["epochs" as const] : []),
   ];
   const figure: FigureContent = { ...content, sid: id ?? "?", hidden };
-  if (ROLES[state]) return figure;
+  if (content.look !== "Down") return figure;
   if (isMode(state)) return { ...figure, look: "Plain", word: stateName(state) };
   return { ...figure, look: "Off", word: t("watch.noAnswer") };
 }

@@ -1,5 +1,5 @@
 // The document of `GET /live/status` under `zablab watch` (docs/reference/watching.md).
-import type { Hex, Sid } from "../../../engine/types";
+import type { Hex, Phase, Role, Sid } from "../../../engine/types";
 
 /** The answers of a ZooKeeper server to `srvr`. */
 const MODES = ["leader", "follower", "observer", "standalone", "read-only", "not-serving"] as const;
@@ -83,6 +83,8 @@ export type Watched = {
   epoch: number | null;
   quorum: { verdict: Verdict; serving: number; voters: number };
   servers: WatchedServer[];
+  /** For each server, if it serves. */
+  roles: ({ role: Role; phase: Phase } | null)[];
   members: Member[] | null;
   timeouts: Timeouts | null;
   loginError: string | null;
