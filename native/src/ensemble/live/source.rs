@@ -7,7 +7,9 @@ use axum::body::{Body, to_bytes};
 use axum::http::header::CACHE_CONTROL;
 use axum::http::{HeaderValue, Method, Request, StatusCode};
 use axum::response::{IntoResponse, Response};
+use bytes::Bytes;
 use serde::Serialize;
+use tokio::time::Instant;
 
 use super::HOST;
 use super::api::{ApiError, ApiRequest, json_response, stream_response};
@@ -47,7 +49,7 @@ pub struct PageApi {
     pub gateway: Gateway,
     /// The secret that the routes require.
     pub(super) token: Token,
-    pub(super) status_cache: StatusCache,
+    status_cache: StatusCache,
     port: u16,
     recent_keys: RecentKeys,
 }
@@ -111,7 +113,9 @@ async fn authenticate_and_route<S: Source>(
 async fn route<S: Source>(source: &Arc<S>, request: &ApiRequest) -> Result<Response, ApiError> {
     match (&request.method, request.route()) {
         (&Method::GET, "status") if request.parameter("follow").is_some() => {
-            Ok(stream_response("application/x-ndjson", status_stream::follow(Arc::clone(source))))
+            let source = Arc::clone(source);
+            let lines = status_stream::follow(move || cached_status(Arc::clone(&source)));
+            Ok(stream_response("application/x-ndjson", lines))
         }
         (&Method::GET, "status") => Ok(json_response(&source.status().await)),
         (&Method::POST, route) if route.starts_with(gateway::PREFIX) => {
@@ -120,4 +124,8 @@ async fn route<S: Source>(source: &Arc<S>, request: &ApiRequest) -> Result<Respo
         }
         _ => source.route(request).await,
     }
+}
+
+async fn cached_status<S: Source>(source: Arc<S>) -> (Instant, Bytes) {
+    source.api().status_cache.get(source.status()).await
 }

@@ -1,8 +1,8 @@
 //! Finds out a server's id and its member list, which `srvr` does not report.
 //!
-//! `conf` has both, but is not in the default whitelist. Without it, a short session does: the first
-//! byte of its id is the server's id, and `/zookeeper/config` has the members. Opening and closing
-//! that session are two transactions, which change no znode.
+//! `conf` has both, but is not in the default whitelist. Without it, a short session does: the
+//! first byte of its id is the server's id, and `/zookeeper/config` has the members. Opening and
+//! closing that session are two transactions, which change no znode.
 
 use std::sync::{Arc, OnceLock};
 

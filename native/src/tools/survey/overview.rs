@@ -5,7 +5,7 @@ use zablab_core::config::{Ensemble, HostPort, PeerRole, ServerEntry};
 use zablab_core::types::ServerId;
 
 use super::probe::State;
-use super::quorum::{self, Quorum};
+use super::quorum::{self, Observed, Quorum};
 use super::target::{Timeouts, client_host};
 use super::{Findings, ServerFindings};
 
@@ -77,11 +77,12 @@ impl Overview {
             servers.push(Server::new(address, found, id, entry, epoch));
         }
 
+        let observed: Vec<_> = servers.iter().map(Server::observed).collect();
         Overview {
             v: VERSION,
             leader: findings.leader().map(|leader| addresses[leader].to_string()),
             epoch,
-            quorum: quorum::judge(&servers, members),
+            quorum: quorum::judge(&observed, members),
             members: members.map(|members| list_members(members, &servers)),
             servers,
             timeouts: findings.timeouts,
@@ -122,6 +123,10 @@ impl Server {
             outstanding: statistics.and_then(|it| it.outstanding),
             version: statistics.and_then(|it| it.version.clone()),
         }
+    }
+
+    fn observed(&self) -> Observed {
+        Observed { id: self.id, observer: self.observer, state: self.state }
     }
 }
 

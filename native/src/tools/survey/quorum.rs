@@ -10,7 +10,6 @@ use zablab_core::config::Ensemble;
 use zablab_core::injected_bugs::Bugs;
 use zablab_core::types::ServerId;
 
-use super::overview::Server;
 use super::probe::State;
 
 /// Whether a quorum serves, and the count behind that.
@@ -41,7 +40,14 @@ pub enum Verdict {
     Unknown,
 }
 
-pub(super) fn judge(servers: &[Server], members: Option<&Ensemble>) -> Quorum {
+/// What the verdict needs to know about the server at one address.
+pub(super) struct Observed {
+    pub id: Option<i64>,
+    pub observer: bool,
+    pub state: State,
+}
+
+pub(super) fn judge(servers: &[Observed], members: Option<&Ensemble>) -> Quorum {
     let has = |state| servers.iter().any(|server| server.state == state);
     let count = members.map_or_else(|| count_given(servers), |it| count_members(servers, it));
 
@@ -67,7 +73,7 @@ struct Count {
     may_lack_answers: bool,
 }
 
-fn count_members(servers: &[Server], members: &Ensemble) -> Count {
+fn count_members(servers: &[Observed], members: &Ensemble) -> Count {
     let quorums = members.quorums();
     let serving_ids = servers.iter().filter(|server| votes(server)).filter_map(|server| server.id);
     let serving: BTreeSet<_> =
@@ -88,7 +94,7 @@ fn count_members(servers: &[Server], members: &Ensemble) -> Count {
 }
 
 /// Without a member list, the given servers are taken for the whole ensemble.
-fn count_given(servers: &[Server]) -> Count {
+fn count_given(servers: &[Observed]) -> Count {
     let serving = servers.iter().filter(|server| votes(server)).count();
     let voters = servers.iter().filter(|server| !server.observer).count();
     Count {
@@ -99,6 +105,6 @@ fn count_given(servers: &[Server]) -> Count {
     }
 }
 
-fn votes(server: &Server) -> bool {
+fn votes(server: &Observed) -> bool {
     matches!(server.state, State::Leader | State::Follower)
 }

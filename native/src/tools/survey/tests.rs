@@ -13,8 +13,8 @@ fn srvr(mode: &str, zxid: u64) -> Answer {
     ))
 }
 
-/// Each server is `HOST MODE ZXID`, or `HOST` if it does not answer. The hosts a, b, c… that answer
-/// report the ids 1, 2, 3…
+/// Each server is `HOST MODE ZXID`, or `HOST` if it does not answer. The hosts a, b, c… that
+/// answer report the ids 1, 2, 3…
 fn overview(members: &str, servers: &[&str]) -> Overview {
     let members = read_settings(members).expect("valid members").0;
     let mut findings = Findings { servers: Vec::new(), members, timeouts: None };

@@ -34,7 +34,9 @@
     {const { state, zxid, problem } = $derived(server)}
     <Heading title={nameOf(server)} facts={[stateName(state)]} />
     <p>{explainState(state)}</p>
-    {#if problem && WITH_DETAIL.includes(state)}<p class="inspector-note" lang="en">({problem})</p>{/if}
+    {#if problem && WITH_DETAIL.includes(state)}
+      <p class="inspector-note" lang="en">({problem})</p>
+    {/if}
     <dl class="inspector-pairs">
       {@render pair(t("live.details.address"), server.address)}
       {@render pair("epoch", server.epoch)}
