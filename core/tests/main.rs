@@ -12,3 +12,4 @@ mod sweep;
 mod tree_recorded;
 mod tree_replay;
 mod wire_codecs;
+mod zookeeper_3_10;

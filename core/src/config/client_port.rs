@@ -1,19 +1,54 @@
 //! Configuration of the client port and the four-letter word whitelist.
 //!
-//! Source: Java's `QuorumPeerConfig.setupClientPort`, `FourLetterCommands.isEnabled`.
+//! Source: Java's `QuorumPeerConfig.setupClientPort` and `setupSecureClientPort`, and
+//! `FourLetterCommands.isEnabled`.
 
 use alloc::format;
 use alloc::string::{String, ToString};
 use core::net::IpAddr;
 
-use super::ensemble::ANY_ADDRESS;
+use super::ensemble::{ANY_ADDRESS, parse_sid, split_secure_client};
 use super::keys::ConfigReader;
 use super::properties::{Property, java_trim};
 use super::{ConfigError, HostPort, Whitelist, host};
 use crate::sorted::SortedSet;
 use crate::types::ServerId;
 
+/// A server that rewrites its member list would lose the secure port.
+pub(super) const SECURE_PORT_IS_STATIC: &str = "the secure client port of ZooKeeper 3.10 is not \
+    supported with reconfigEnabled or dynamicConfigFile; move it to secureClientPort";
+
 impl ConfigReader {
+    /// Reads the address of the TLS-only port from `secureClientPort` or from the line of the server
+    /// `me`. If both are set they must agree. Must be called before the `server.N` lines are taken.
+    pub(super) fn secure_client_addr(
+        &mut self,
+        me: Option<ServerId>,
+        has_reconfig: bool,
+        addresses: &[(String, IpAddr)],
+    ) -> Result<Option<HostPort>, ConfigError> {
+        let fixed = self.port_and_address("secureClientPort", "secureClientPortAddress")?;
+
+        let mut listed = None;
+        for property in self.properties.values() {
+            let Some((sid, secure)) = property.secure_client() else { continue };
+            if has_reconfig {
+                return Err(property.unsupported(SECURE_PORT_IS_STATIC));
+            }
+            if secure.port == 0 {
+                return Err(property.invalid_value("a secure client port from 1 to 65535"));
+            }
+            if Some(sid) != me {
+                continue;
+            }
+            if fixed.as_ref().is_some_and(|fixed| !is_same_address(fixed, &secure, addresses)) {
+                return Err(property.invalid_value("the same secure address as secureClientPort"));
+            }
+            listed = Some(secure);
+        }
+        Ok(listed.or(fixed))
+    }
+
     /// Reads a port and its bind address. Returns `None` if the port is unset or 0.
     pub(super) fn port_and_address(
         &mut self,
@@ -65,6 +100,13 @@ impl ConfigReader {
 }
 
 impl Property {
+    /// Returns the id and the secure client address of a `server.N` line that has one.
+    pub(super) fn secure_client(&self) -> Option<(ServerId, HostPort)> {
+        let sid = parse_sid(self.key.strip_prefix("server.")?)?;
+        let (_, secure) = split_secure_client(&self.value).ok()?;
+        Some((sid, secure?))
+    }
+
     /// Parses the value as a host name or IP address, removing any brackets.
     pub(super) fn host(&self) -> Result<String, ConfigError> {
         let bare = self.value.strip_prefix('[').and_then(|host| host.strip_suffix(']'));
@@ -86,15 +128,15 @@ pub(super) fn resolve_client_addr(
     match (fixed, entry) {
         (None, None) => Err(ConfigError::Missing { key: "clientPort" }),
         (Some(addr), None) | (None, Some(addr)) => Ok(addr),
-        (Some(fixed), Some(entry)) => {
-            let mut of_fixed = addresses.iter().filter(|(host, _)| *host == fixed.host);
-            let is_one_host = fixed.host == entry.host
-                || of_fixed.any(|(_, address)| addresses.contains(&(entry.host.clone(), *address)));
-            if fixed.port == entry.port && (fixed.is_wildcard() || is_one_host) {
-                Ok(entry)
-            } else {
-                Err(ConfigError::TwoClientAddresses { me, fixed, entry })
-            }
-        }
+        (Some(fixed), Some(entry)) if is_same_address(&fixed, &entry, addresses) => Ok(entry),
+        (Some(fixed), Some(entry)) => Err(ConfigError::TwoClientAddresses { me, fixed, entry }),
     }
+}
+
+/// Returns whether the address from a port's own keys includes the one in the `server.N` line.
+fn is_same_address(fixed: &HostPort, entry: &HostPort, addresses: &[(String, IpAddr)]) -> bool {
+    let mut of_fixed = addresses.iter().filter(|(host, _)| *host == fixed.host);
+    let is_one_host = fixed.host == entry.host
+        || of_fixed.any(|(_, address)| addresses.contains(&(entry.host.clone(), *address)));
+    fixed.port == entry.port && (fixed.is_wildcard() || is_one_host)
 }

@@ -9,6 +9,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use super::client_port::SECURE_PORT_IS_STATIC;
 use super::properties::{self, Property};
 use super::{ConfigError, Ensemble};
 use crate::sorted::sort;
@@ -48,11 +49,16 @@ pub fn dynamic_file_path(zoo_cfg: &str) -> Result<Option<String>, ConfigError> {
 /// Parses a dynamic file. `version` comes from the file name.
 ///
 /// # Errors
-/// Fails like [`Ensemble::parse`], and on any non-membership key, including `version`.
+/// Fails like [`Ensemble::parse`], on any non-membership key, including `version`, and on a secure
+/// client port.
 pub fn parse(text: &str, version: u64) -> Result<Ensemble, ConfigError> {
-    let foreign = |property: &Property| !is_dynamic(&property.key);
-    if let Some(Property { key, line, .. }) = properties::parse(text)?.into_iter().find(foreign) {
-        return Err(ConfigError::NotDynamic { key, line });
+    for property in properties::parse(text)? {
+        if !is_dynamic(&property.key) {
+            return Err(ConfigError::NotDynamic { key: property.key, line: property.line });
+        }
+        if property.secure_client().is_some() {
+            return Err(property.unsupported(SECURE_PORT_IS_STATIC));
+        }
     }
     // Dynamic files with a version in their name are written only by servers.
     let ensemble = if version > 0 { Ensemble::parse_received(text) } else { Ensemble::parse(text) };

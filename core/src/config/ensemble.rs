@@ -60,12 +60,15 @@ impl Ensemble {
         Ensemble::parse_with(text, ServerEntry::parse)
     }
 
-    /// Parses a configuration received from another server, in which ZooKeeper allows port 0.
+    /// Parses a configuration received from another server, in which ZooKeeper allows port 0. The
+    /// secure client addresses of ZooKeeper 3.10 are dropped.
     ///
     /// # Errors
     /// See [`Ensemble::parse`].
     pub fn parse_received(text: &str) -> Result<Ensemble, ConfigError> {
-        Ensemble::parse_with(text, ServerEntry::parse_allowing_port_zero)
+        Ensemble::parse_with(text, |entry| {
+            ServerEntry::parse_allowing_port_zero(split_secure_client(entry)?.0)
+        })
     }
 
     fn parse_with(text: &str, parse_entry: ParseEntry) -> Result<Ensemble, ConfigError> {
@@ -323,6 +326,15 @@ impl ServerEntry {
     pub fn election_addrs(&self) -> impl Iterator<Item = &HostPort> {
         core::iter::once(&self.election).chain(self.more.iter().map(|(_, election)| election))
     }
+}
+
+/// Separates the secure client address from an entry of ZooKeeper 3.10, which has the form
+/// `server;[client];secureClient`. It is not part of a [`ServerEntry`], because ZooKeeper 3.9 could
+/// not parse a configuration that has it.
+pub(super) fn split_secure_client(text: &str) -> Result<(&str, Option<HostPort>), EntryError> {
+    let [server, client, secure] = split_like_java(text, ';')[..] else { return Ok((text, None)) };
+    let rest = &text[..server.len() + ";".len() + client.len()];
+    Ok((rest, Some(parse_client(secure)?)))
 }
 
 /// Parses `host:port:port[:role]`. All addresses of a server that specify a role must agree.

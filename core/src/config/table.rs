@@ -1,4 +1,4 @@
-//! Classifies every ZooKeeper 3.9 key and `-D` option as supported, harmless, ignored or rejected.
+//! Classifies every ZooKeeper 3.10 key and `-D` option as supported, harmless, ignored or rejected.
 //!
 //! The rows are in [`rows`], from which `docs/reference/configuration.md` is generated. Supported
 //! keys are consumed from [`super::keys::ConfigReader`] by the modules that implement them.

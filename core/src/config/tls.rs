@@ -163,9 +163,13 @@ impl Store {
 }
 
 impl ConfigReader {
-    /// Reads the client TLS settings. `plain` is whether there is also a plaintext client port.
-    pub(super) fn tls(&mut self, plain: bool) -> Result<Option<Tls>, ConfigError> {
-        let addr = self.port_and_address("secureClientPort", "secureClientPortAddress")?;
+    /// Reads the client TLS settings. `addr` is the TLS-only port, and `plain` is whether there is
+    /// also a plaintext client port.
+    pub(super) fn tls(
+        &mut self,
+        addr: Option<HostPort>,
+        plain: bool,
+    ) -> Result<Option<Tls>, ConfigError> {
         let unified = self.read_boolean("client.portUnification", false)?;
         if addr.is_none() && !unified {
             self.discard_tls_keys(TlsSide::Client);
@@ -193,6 +197,9 @@ impl ConfigReader {
     /// Returns `ssl.trustStore` even if client TLS is off, or `None` if its settings are
     /// unsupported. Consumes no keys, and must be called before [`ConfigReader::tls`].
     pub(super) fn x509_trust_store(&self) -> Option<Store> {
+        if self.properties.contains_key("ssl.server.trustStore.location") {
+            return None;
+        }
         let mut keys = self.clone();
         keys.reject_unsupported_checks(TlsSide::Client).ok()?;
         keys.read_store_settings("ssl.trustStore").ok()?

@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 
 use super::auth::{SASL_PROVIDER, X509_PROVIDER};
 use super::client_port::resolve_client_addr;
-use super::ensemble::{parse_role, parse_sid};
+use super::ensemble::{parse_role, parse_sid, split_secure_client};
 use super::keys::ConfigReader;
 use super::properties::Property;
 use super::sockets::check_addresses;
@@ -72,12 +72,14 @@ impl ServerConfig {
         let plain_client = keys.port_and_address("clientPort", "clientPortAddress")?;
         keys.check_election_alg()?;
 
-        let place =
-            keys.membership_info(sources.myid, &data_dir, features, sources.dynamic.clone())?;
+        let is_secure = keys.properties.contains_key("secureClientPort");
+        let myid = parse_myid(sources.myid, &data_dir).ok();
+        let secure_addr = keys.secure_client_addr(myid, features.reconfig, &sources.addresses)?;
+        let place = keys.membership_info(sources, &data_dir, features, is_secure)?;
         let MembershipInfo { me, ensemble, next, own, client: entry_client } = place;
 
         let x509_trust_store = keys.x509_trust_store();
-        let tls = keys.tls(plain_client.is_some() || entry_client.is_some())?;
+        let tls = keys.tls(secure_addr, plain_client.is_some() || entry_client.is_some())?;
         let secure_client = tls.as_ref().and_then(|tls| tls.addr.clone());
         let fixed_client = match tls.as_ref().map(|tls| tls.plain) {
             Some(PlainPort::None) => secure_client,
@@ -167,14 +169,15 @@ impl ConfigReader {
     }
 
     /// Reads the ensemble and finds this server in it. With at most one participant, the server
-    /// runs standalone unless that is disabled.
+    /// runs standalone unless that is disabled. `is_secure` is whether `secureClientPort` is set.
     fn membership_info(
         &mut self,
-        myid: Option<&str>,
+        sources: &Sources,
         data_dir: &str,
         features: FeatureFlags,
-        dynamic: Option<DynamicConfig>,
+        is_secure: bool,
     ) -> Result<MembershipInfo, ConfigError> {
+        let myid = sources.myid;
         let standalone_enabled = !features.lone_voter;
         let peer_role = match self.take("peerType") {
             Some(property) => {
@@ -184,7 +187,7 @@ impl ConfigReader {
             None => None,
         };
 
-        let (ensemble, next) = match (self.take(dynamic::DYNAMIC_KEY), dynamic) {
+        let (ensemble, next) = match (self.take(dynamic::DYNAMIC_KEY), sources.dynamic.clone()) {
             (Some(_), Some(DynamicConfig { current, next })) => {
                 let mut properties = self.properties.values();
                 if let Some(property) = properties.find(|it| dynamic::is_dynamic(&it.key)) {
@@ -218,7 +221,6 @@ impl ConfigReader {
             // ZooKeeper opens the entry's client port only if `myid` matches. Otherwise, do not
             // open it as a plaintext port next to a secure one.
             let me = myid.and_then(|text| parse_sid(text.trim()));
-            let is_secure = self.properties.contains_key("secureClientPort");
             let only = ensemble.servers.into_iter().find(|(sid, _)| !is_secure || me == Some(*sid));
             let client = only.and_then(|(_, entry)| entry.client);
             return Ok(MembershipInfo {
@@ -249,9 +251,10 @@ impl ConfigReader {
     }
 
     pub(super) fn ensemble(&mut self) -> Result<Ensemble, ConfigError> {
+        let parse_entry = |text: &str| ServerEntry::parse(split_secure_client(text)?.0);
         let mut ensemble = Ensemble::default();
         for property in self.properties.values() {
-            ensemble.insert_property(property, ServerEntry::parse)?;
+            ensemble.insert_property(property, parse_entry)?;
         }
         self.properties.retain(|key, _| !dynamic::is_dynamic(key));
         ensemble.check_hierarchy()?;

@@ -144,8 +144,8 @@ fn run(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
 
     let (inbox, events) = inbox();
     let files = recovery.files;
-    if let Some(hours) = config.purge.interval_hours {
-        let interval = Duration::from_secs(u64::from(hours) * 3600);
+    if let Some(ms) = config.purge.interval_ms {
+        let interval = Duration::from_millis(ms);
         storage::spawn_autopurge(interval, disk.clone_handle(), config.purge.keep);
     }
     let log = LogThread::start(disk, files, files_config, inbox.clone(), Arc::clone(&counters));
@@ -225,7 +225,7 @@ fn recover(disk: &mut Disk, config: &ServerConfig) -> Result<VerifiedRecovery, O
     let open =
         if config.membership.ensemble.is_some() { storage::open } else { storage::open_standalone };
     match open(disk, config.files) {
-        Err(OpenError::Space(_)) if config.purge.interval_hours.is_some() => {
+        Err(OpenError::Space(_)) if config.purge.interval_ms.is_some() => {
             storage::purge_and_log(disk, config.purge.keep);
             open(disk, config.files)
         }

@@ -2,7 +2,7 @@
 //!
 //! Source: the ZooKeeper 3.9.5 administrator's guide for the keys; `QuorumPeerConfig` and the code
 //! that reads each system property for where they are read. If the guide lists an option under a
-//! different name, both names are included.
+//! different name, both names are included. The keys that 3.10.0 adds are from its source.
 
 use super::{KeySource, Row, Support, ValueKind};
 
@@ -99,7 +99,8 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
         Both Word "snapshot.trust.empty" Served("`false`")
             "Allow startup from logs without a snapshot, as written by ZooKeeper before 3.5.3.";
         File Word "autopurge.purgeInterval" Served("0")
-            "Hours between purges of old snapshots and logs; 0 or less: never.";
+            "Hours between purges of old snapshots and logs; 0 or less: never. As in ZooKeeper \
+            3.10, the number can have the unit `ms`, `s`, `m`, `h` or `d`.";
         File Word "autopurge.snapRetainCount" Served("3")
             "Number of snapshots that a purge retains; at least 3.";
     }
@@ -143,7 +144,8 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
         File Word "server.N" Served("")
             "Addresses and role of server *N*: \
             `host:quorumPort:electionPort[:participant|observer][;[address:]clientPort]`. The \
-            server binds to `host`.";
+            server binds to `host`. ZooKeeper 3.10's further `;[address:]secureClientPort` is \
+            accepted [in a static list](differences.md#zookeeper-310).";
         File Word "group.N weight.N" Served("majority; weight 1")
             "Groups of voters (`group.1=1:2:3`) and the weight of voter *N*, for hierarchical \
              quorums.";
@@ -322,6 +324,9 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "certificate revocation is not supported";
         Both Word "ssl.context.supplier.class ssl.quorum.context.supplier.class" Refused("")
             "custom SSL contexts are not supported";
+        Both Text "ssl.server.trustStore.* ssl.quorum.server.trustStore.*" Refused("")
+            "the separate trust store of ZooKeeper 3.10 is not supported; use ssl.trustStore or \
+            ssl.quorum.trustStore";
     }
     "Ignored" {
         Both Word "forceSync" Ignored("yes")
@@ -362,6 +367,8 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "clients take turns at globalOutstandingLimit";
         Both Word "largeRequestMaxBytes largeRequestThreshold" Ignored("-1")
             "clients take turns at 8 MiB of pending requests; none are rejected";
+        Both Word "multiRead.maxOps multiRead.maxResponseBytes" Ignored("0")
+            "a multiRead can have any number of operations, and a reply of up to 64 MiB";
         Both Word "throttled_op_wait_time throttledOpWaitTime" Ignored("0")
             "requests are never dropped for waiting too long";
         Both Word "request_stale_latency_check requestStaleLatencyCheck \
@@ -397,6 +404,8 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "Kerberos is not supported, and SASL user names are used verbatim";
         Both Text "security.auth_to_local" Ignored("DEFAULT")
             "SASL user names are used verbatim";
+        Both Text "ssl.quorum.client.keyStore.*" Ignored("")
+            "unlike in ZooKeeper 3.10, outgoing connections also use ssl.quorum.keyStore";
         Both Word "fips-mode" Ignored("false")
             "DIGEST-MD5 stays available, and the cryptography is not validated for FIPS 140";
         Both Word "audit.impl.class" Ignored("org.apache.zookeeper.audit.Slf4jAuditLogger")
@@ -454,18 +463,22 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
              pathStats.*" Harmless
             "these keys tune features that are not implemented";
         Both Word "quorum.auth.kerberos.servicePrincipal kerberos.minReLoginTimeMs kinit \
-             jaasLoginRenew" Harmless
+             jaasLoginRenew kerberos.shutdownTimeoutMs" Harmless
             "these keys tune Kerberos, which is not supported";
         File Word "metricsProvider.exportJvmInfo metricsProvider.numWorkerThreads \
              metricsProvider.maxQueueSize metricsProvider.workerShutdownTimeoutMs jvm.pause.*"
             Harmless
             "there is no JVM, and metrics need no threads";
+        File Word "metricsProvider.httpVersion \
+             metricsProvider.prometheusMetricsSummaryRotateIntervalSeconds" Harmless
+            "the HTTP implementation is fixed, and metrics have no quantiles";
         Both Word "log.* root.logger console.threshold tracelog.* auditlog.* jmx.log4j.* \
              leader.ackLoggingFrequency" Harmless
             "these keys configure Java logging; use `--log`, `--log-file` or `ZOO_LOG_DIR`";
         Both Word "clientCnxnSocket client.secure sasl.client sasl.client.username \
              sasl.client.canonicalize.hostname sasl.clientconfig request.timeout \
-             disableAutoWatchReset" Harmless
+             disableAutoWatchReset sasl.client.allowReverseDnsLookup shuffleDnsResponse \
+             hostProvider.dnsSrvRefreshIntervalSeconds ssl.client.keyStore.*" Harmless
             "these keys apply only to clients";
     }
 };
