@@ -12,6 +12,8 @@ pub(crate) enum Format {
     Duration,
     /// A server id.
     Server,
+    /// A word such as `server 4 and server 5`.
+    Servers,
     /// An index into `ROLES`.
     Role,
     /// An index into the table of words.
@@ -79,6 +81,7 @@ fields! {
     Role "role" Role,
     Round "round" Number,
     Seconds "seconds" Number,
+    Servers "servers" Servers,
     Session "session" Hex,
     Text "text" Word,
     Ticks "ticks" Number,

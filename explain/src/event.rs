@@ -213,6 +213,11 @@ impl Fact {
         self.notice().is_some_and(|it| it.topic.kind() == kind)
     }
 
+    /// Whether this is the last line of a process that was asked to stop.
+    pub(crate) fn is_clean_stop(&self) -> bool {
+        self.has_topic(Topic::ExitClean)
+    }
+
     pub(crate) fn has_topic(&self, topic: Topic) -> bool {
         self.notice().is_some_and(|it| it.topic == topic)
     }

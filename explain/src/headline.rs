@@ -38,9 +38,24 @@ pub(crate) fn leaders(history: &History) -> Option<Message> {
     ))
 }
 
-pub(crate) fn ending(history: &History) -> Option<Message> {
+fn last_terms(history: &History) -> Vec<&Term> {
     let logs = history.terms.chunk_by(|a, b| a.log == b.log).filter_map(<[Term]>::last);
-    let last: Vec<&Term> = logs.filter(|term| term.log != MIXED_LOG).collect();
+    logs.filter(|term| term.log != MIXED_LOG).collect()
+}
+
+/// Names the servers whose logs end with a clean stop.
+pub(crate) fn stops(history: &History) -> Option<Message> {
+    let stopped = last_terms(history).into_iter().filter(|term| ends_stopped(history, term));
+    let stopped: Vec<&Term> = stopped.collect();
+    if stopped.is_empty() {
+        return None;
+    }
+    let servers: BTreeSet<Sid> = stopped.iter().filter_map(|term| term.server).collect();
+    Some(Message::new("headline.stopped", [("servers", Arg::servers(servers))]))
+}
+
+pub(crate) fn ending(history: &History) -> Option<Message> {
+    let last = last_terms(history);
     let looking = last.iter().filter(|term| ends_looking(history, term));
     let looking: BTreeSet<Sid> = looking.filter_map(|term| term.server).collect();
     if !looking.is_empty() {
@@ -80,5 +95,11 @@ pub(crate) fn ends_looking(history: &History, term: &Term) -> bool {
     let is_sign = |fact| matches!(fact, Fact::Notification(_) | Fact::NotificationTimeout(_));
     let last_sign = events.iter().rfind(|it| is_sign(it.fact)).unwrap_or(&events[0]);
     let silence = events[events.len() - 1].ms_since(last_sign);
-    term.role == Some(Role::Looking) && silence < Some(SILENCE_MS_MAX)
+    term.role == Some(Role::Looking)
+        && silence < Some(SILENCE_MS_MAX)
+        && !ends_stopped(history, term)
+}
+
+fn ends_stopped(history: &History, term: &Term) -> bool {
+    history.events_of(term).last().is_some_and(|it| it.fact.is_clean_stop())
 }

@@ -129,6 +129,7 @@ kinds! {
     Auth "auth" (Problem, Request) lesson "stat-and-acl" {
         AuthClient "client",
         AuthFips "fips",
+        AuthIdentity "identity",
         AuthKerberos "kerberos",
         AuthKeytab "keytab",
         AuthLogin "login" (Problem, Fault),
@@ -192,6 +193,7 @@ kinds! {
     }
     ClientAhead "client-ahead" (Problem, Request) lesson "stale-reads" {
         ClientAheadEmpty "empty",
+        ClientAheadEpoch "epoch",
     }
     ClientAuth "client-auth" (Problem, Client) lesson "stat-and-acl" {
         ClientAuthAcl "acl",
@@ -206,6 +208,7 @@ kinds! {
         ClientClosedRuntime "runtime" (Problem, Request),
         ClientClosedSession "session",
         ClientClosedSessionless "sessionless",
+        ClientClosedShed "shed" (Event, Request),
     }
     ClientConnect "client-connect" (Problem, Client) lesson "sessions" {
         ClientConnectClosed "closed",
@@ -272,6 +275,9 @@ kinds! {
         ElectionUnopposed "unopposed",
         ElectionZxid "zxid",
     }
+    EmptyVoter "empty-voter" (Problem, Fault) lesson "disks" {
+        EmptyVoterSkipped "skipped" (Event, Fault),
+    }
     EnsembleSize "ensemble-size" (Event, Fault) lesson "majority" {
         EnsembleSizeEven "even",
         EnsembleSizeSmall "small",
@@ -283,6 +289,7 @@ kinds! {
         EpochConflictLogged "logged",
     }
     Exit "exit" (Event, Fault) lesson "reading-logs" {
+        ExitClean "clean",
         ExitPeer "peer",
     }
     FatalError "fatal-error" (Problem, Exit) lesson "reading-logs" {
@@ -324,6 +331,7 @@ kinds! {
         InconsistentAcl "acl",
         InconsistentCommit "commit",
         InconsistentDigest "digest",
+        InconsistentDiverged "diverged",
         InconsistentTruncate "truncate",
     }
     Java "java" (Problem, Fault) lesson "running" {
@@ -347,6 +355,7 @@ kinds! {
         LeaderLostSync "sync",
     }
     LeaderStopped "leader-stopped" (Problem, Leadership) lesson "leader-election" {
+        LeaderStoppedClean "clean",
         LeaderStoppedRestarted "restarted",
     }
     LeaderTimedOut "leader-timed-out" (Problem, Leadership) lesson "two-leaders" {}
@@ -388,7 +397,9 @@ kinds! {
     }
     Pause "pause" (Problem, Delay) lesson "two-leaders" {}
     PortRefused "port-refused" (Problem, Connection) lesson "reading-logs" {
+        PortRefusedDown "down",
         PortRefusedLoopback "loopback",
+        PortRefusedStopped "stopped",
     }
     PortUnreachable "port-unreachable" (Problem, Connection) lesson "partial-partitions" {
         PortUnreachableName "name",
@@ -405,6 +416,7 @@ kinds! {
         QuorumPortTls "tls",
     }
     Reconfig "reconfig" (Event, Fault) lesson "reconfig" {
+        ReconfigActive "active" (Detail, Fault),
         ReconfigApplied "applied",
         ReconfigDeparture "departure",
         ReconfigDisabled "disabled" (Problem, Request),
@@ -423,7 +435,9 @@ kinds! {
         RequestFailedCommand "command",
         RequestFailedConnect "connect",
         RequestFailedException "exception",
+        RequestFailedInternal "internal",
         RequestFailedQuota "quota",
+        RequestFailedQuotaNode "quotaNode",
         RequestFailedType "type",
         RequestFailedUnimplemented "unimplemented",
     }
@@ -453,6 +467,7 @@ kinds! {
         SetupCommands "commands",
         SetupEpoch "epoch",
         SetupJmx "jmx",
+        SetupLock "lock" (Event, Fault),
         SetupLogger "logger",
         SetupPurge "purge",
         SetupSkipAcl "skipAcl",
@@ -488,6 +503,7 @@ kinds! {
         StatusZxid "zxid",
     }
     Sync "sync" (Event, Fault) lesson "catching-up" {
+        SyncCompared "compared",
         SyncDiff "diff",
         SyncDiffDisk "diffDisk",
         SyncDiffMemory "diffMemory",
@@ -498,6 +514,7 @@ kinds! {
         SyncSnapEmpty "snapEmpty",
         SyncTrunc "trunc",
         SyncTruncAhead "truncAhead",
+        SyncTruncFailed "truncFailed" (Problem, Leadership),
     }
     SyncTimedOut "sync-timed-out" (Problem, Leadership) lesson "catching-up" {
         SyncTimedOutLeader "leader",

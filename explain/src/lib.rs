@@ -1,4 +1,4 @@
-//! Reads the logs of ZooKeeper 3.4 to 3.9 and of Zablab, and explains them.
+//! Reads the logs of ZooKeeper 3.4 to 3.10 and of Zablab, and explains them.
 //!
 //! 1. `read` matches lines against a table of forms, and assigns the events to servers.
 //! 2. `terms` divides each server's events by role, and `tally` recomputes its elections.

@@ -11,6 +11,8 @@ pub(crate) struct Notice {
     pub is_inside: bool,
     /// Other programs write such lines too.
     pub is_shared: bool,
+    /// The words are too common to count outside the layout of Zablab's log.
+    pub is_own: bool,
     /// The line reports a failure, but not its cause.
     pub is_general: bool,
     /// The row applies only if the entry matches no other row, except general ones.
@@ -34,6 +36,7 @@ impl Notice {
             pattern: "",
             is_inside: false,
             is_shared: false,
+            is_own: false,
             is_general: false,
             is_fallback: false,
             is_routine: false,

@@ -92,6 +92,7 @@ impl Report {
         if incidents.first().is_none_or(|it| it.severity != Impact::Violation) {
             headline.extend(headline::leaders(&history));
             headline.extend(headline::ending(&history));
+            headline.extend(headline::stops(&history));
         }
         if findings.is_empty() && incidents.is_empty() && unrecognized.lines == 0 {
             headline.push(Message::new("headline.nothing", []));

@@ -58,7 +58,7 @@ pub(super) fn mark(history: &History, order: &Order, findings: &mut [Finding]) {
                     [finding.server, last.server].map(|id| after(signs.started.get(&id)));
                 restarts.into_iter().flatten().min()
             }
-            (Kind::UnreadableData | Kind::DataReset, _) => served,
+            (Kind::UnreadableData | Kind::DataReset | Kind::EmptyVoter, _) => served,
             (_, Part::Connection | Part::Link) if finding.server.is_some() => {
                 let heard = finding.server.and_then(|id| after(signs.heard.get(&(last.log, id))));
                 heard.into_iter().chain(served).min()

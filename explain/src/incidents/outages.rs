@@ -29,6 +29,12 @@ const TIMEOUTS: [Topic; 4] = [
     Topic::SyncTimedOutSilent,
 ];
 
+/// The reasons for which a server leaves its role on purpose.
+const PLANNED: [Topic; 3] = [Topic::ReconfigHandover, Topic::ReconfigApplied, Topic::SyncCompared];
+
+const DOWN: [Topic; 3] =
+    [Topic::LeaderStoppedClean, Topic::PortRefusedDown, Topic::PortRefusedStopped];
+
 /// These are logged only when a limit has expired, and a pause of the server delays them further.
 const LATE_SIGNS: [Topic; 6] = [
     Topic::LeaderLostSilent,
@@ -159,6 +165,12 @@ impl<'a> Case<'a> {
     fn servers(&self, context: &Context) -> BTreeSet<Sid> {
         let events = &context.history.events;
         self.absences.iter().filter_map(|it| events[it.first].server).collect()
+    }
+
+    /// Returns the servers whose own logs show that they did not run.
+    fn down(&self, context: &Context) -> BTreeSet<Sid> {
+        let findings = self.problems(context).filter(|it| DOWN.contains(&it.1.id));
+        findings.filter_map(|it| it.1.server).collect()
     }
 
     /// Whether a server failed to start or to join, beyond the refusals of every start.
@@ -333,6 +345,13 @@ impl<'a> Case<'a> {
             incident.effect.push(Message::new("effect.stall", [servers]));
         }
 
+        // The cause can name only one of them.
+        let down = self.down(context);
+        let cause = incident.cause.map(|index| &context.findings[index]);
+        if down.iter().any(|id| cause.is_none_or(|it| it.server != Some(*id))) {
+            incident.effect.push(Message::new("effect.down", [("servers", Arg::servers(down))]));
+        }
+
         let terms = self.absences.iter().flat_map(|it| [it.first, it.last]);
         let terms = terms.map(|index| history.term_of(index));
         let observers = terms.filter(|it| it.role == Some(Role::Observing));
@@ -367,6 +386,7 @@ impl<'a> Case<'a> {
         // A timeout means that clients had already waited for seconds.
         let has_timeout = self.problems(context).any(|it| TIMEOUTS.contains(&it.1.id));
         let is_harmless = match cause.map(|index| &context.findings[index]) {
+            Some(it) if PLANNED.contains(&it.id) => true,
             Some(it) => matches!(
                 it.id.kind(),
                 Kind::LeaderStopped
@@ -395,6 +415,7 @@ impl<'a> Case<'a> {
                 .filter(|id| closed.contains(id) && context.voters.contains(id)),
         );
         missing.extend(named(Kind::LeaderStopped));
+        missing.extend(self.down(context).into_iter().filter(|id| context.voters.contains(id)));
 
         let (from, to) = self.extent(context);
         let is_contradicted = self.takeover.is_none()
@@ -463,7 +484,7 @@ impl<'a> Case<'a> {
 
         let find =
             |topic| self.members.iter().copied().find(|it| context.findings[*it].id == topic);
-        let planned = find(Topic::ReconfigHandover).or(find(Topic::ReconfigApplied));
+        let planned = PLANNED.into_iter().find_map(find);
         if is_brief && planned.is_some() {
             return planned;
         }

@@ -248,6 +248,7 @@ impl Entries {
             Fact::Role(..) if it.count > 1 => false,
             // Zablab reports routine refusals in the same words, but not as warnings.
             Fact::Notice(notice, _) if notice.is_quoted && is_informational => false,
+            Fact::Notice(notice, _) if notice.is_own => entry.has_zablab_layout(),
             Fact::Notice(notice, _) if notice.is_shared => {
                 !source.is_foreign && !entry.is_from_client() && !entry.is_from_kafka()
             }
@@ -382,7 +383,8 @@ impl Entries {
                 let quoted = entry.zablab_message().unwrap_or(&text[start..]);
                 fact = Fact::Notice(notice, self.quote(quoted));
             }
-            self.mentions_zookeeper |= !form.is_shared();
+            self.mentions_zookeeper |=
+                !form.is_shared() && !fact.notice().is_some_and(|it| it.is_own);
             let server = found.captures.get_u32(Field::Me).or(blank.server);
             let mut event = Event { fact, server, ..blank };
             end = entry.describe(&mut event, start..text.len() - found.rest.len());

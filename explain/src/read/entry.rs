@@ -131,9 +131,13 @@ impl Entry {
         }
     }
 
+    pub(crate) fn has_zablab_layout(&self) -> bool {
+        layout::is_zablab_header(&self.text[..self.level_offset])
+    }
+
     /// Returns the message of a warning or an error in Zablab's layout.
     pub(crate) fn zablab_message(&self) -> Option<&str> {
-        if !self.is_warning() || !layout::is_zablab_header(&self.text[..self.level_offset]) {
+        if !self.is_warning() || !self.has_zablab_layout() {
             return None;
         }
         Some(self.message().split_once(' ')?.1)

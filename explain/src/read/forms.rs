@@ -135,6 +135,9 @@ const ZABLAB: &[(&str, Build)] = &[
     ("starting zablab {word} with", |_| Fact::Started),
     ("this server's id is {me}", |_| Fact::OwnId),
     ("recovered up to 0x{zxid} in", |it| Fact::Stored(it.u64(Field::Zxid))),
+    ("listening on *(Election port*bound to {address}", |it| {
+        Fact::Listening(it.u32(Field::Address))
+    }),
     ("cannot listen on *(Election port)", |_| Fact::CannotListen),
     ("role: Standalone", |_| Fact::Processing),
     ("role: Looking", |_| Fact::Role(Looking, None)),

@@ -2,6 +2,7 @@
 
 mod client_forms;
 mod clients;
+mod copies;
 mod entries;
 mod entry;
 mod forms;

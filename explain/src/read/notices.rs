@@ -26,6 +26,7 @@ fn parse(row: &'static str) -> Option<Notice> {
             "fallback" => notice.is_fallback = true,
             "routine" => notice.is_routine = true,
             "joined" => notice.is_joined = true,
+            "own" => notice.is_own = true,
             "quoted" => notice.is_quoted = true,
             _ => unreachable!("unknown flag in notices.txt: {flag}"),
         }

@@ -61,7 +61,7 @@ pub(super) fn match_start<'a>(mut pattern: &str, mut text: &'a str) -> Option<Ma
             text = text.trim_ascii_start();
             let is_hex = literal.ends_with("0x") || field.format() == Format::Hex;
             let (value, rest) = match field.format() {
-                Format::Word | Format::Address => {
+                Format::Word | Format::Address | Format::Servers => {
                     let (captured, rest) = word(text, field)?;
                     found.word = Some((field, captured));
                     text = rest;
@@ -88,16 +88,23 @@ pub(super) fn match_anywhere<'a>(pattern: &str, text: &'a str) -> Option<Match<'
 
 /// Reads a word or the rest of the line. Returns it and what follows.
 fn word(text: &str, field: Field) -> Option<(&str, &str)> {
-    let ends = match field {
-        Field::Text => "\n(`",
-        Field::Ids => ";",
-        _ => "\n(` \t,)\"",
+    let until = |ends: &str| text.find(|c| ends.contains(c)).unwrap_or(text.len());
+    let end = match field {
+        Field::Text => until("\n(`"),
+        Field::Ids => until(";"),
+        Field::Servers => server_list_len(text),
+        _ => until("\n(` \t,)\""),
     };
-    let end = text.find(|c| ends.contains(c)).unwrap_or(text.len());
     if end > WORD_MAX {
         return None;
     }
     Some((text[..end].trim_end_matches([':', ' ']), &text[end..]))
+}
+
+fn server_list_len(text: &str) -> usize {
+    let is_listed = |word: &str| word == "server" || word == "and" || word.parse::<u32>().is_ok();
+    let words = text.split_inclusive([' ', '\n']).take_while(|it| is_listed(it.trim_ascii_end()));
+    words.map(str::len).sum()
 }
 
 fn role(text: &str) -> Option<(u64, &str)> {

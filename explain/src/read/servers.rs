@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::copies;
 use crate::event::{Event, Fact, Sid};
 
 /// Holds the lines that may come from different servers. Each of them is explained on its own.
 pub(crate) const MIXED_LOG: u32 = 0;
 /// Threads write their lines slightly out of order.
 pub(super) const DISORDER_MS: i64 = 2000;
-const LOGS_MAX: usize = 40;
+pub(super) const LOGS_MAX: usize = 40;
 
 /// The events of one server in one section.
 #[derive(Default)]
@@ -27,6 +28,7 @@ pub(super) fn assign_logs(events: &mut Vec<Event>) {
     }
     events.sort_unstable_by_key(|event| (event.log, event.position));
     events.chunk_by_mut(|a, b| a.log == b.log).for_each(identify);
+    copies::remove(events);
     let moved = moved_ids(events);
 
     let mut parts: BTreeMap<(u32, Option<Sid>), Part> = BTreeMap::new();
@@ -41,7 +43,7 @@ pub(super) fn assign_logs(events: &mut Vec<Event>) {
     sorted.sort_unstable_by_key(|((section, server), part)| {
         (server.is_none(), *server, part.first_time, *section)
     });
-    // Parts that overlap in time stay apart: they are copies, or two servers have the same id.
+    // Parts that overlap in time stay apart: two servers may have the same id.
     let mut logs: Vec<(Option<Sid>, Option<i64>)> = Vec::new();
     for (rank, (&(_, server), part)) in (0..).zip(sorted) {
         let start = part.first_time.map(|time| time + DISORDER_MS / 10);

@@ -9,6 +9,8 @@ use crate::event::Fact;
 const SAMPLE_LEN: u64 = 512;
 const TAR_BLOCK_LEN: u64 = 512;
 const TAR_MAGIC_AT: usize = 257;
+/// Far more than a path, but a PAX extension also holds a file's attributes.
+const TAR_EXTENSION_LEN_MAX: u64 = 1 << 16;
 const DEPTH_MAX: usize = 4;
 const MEMBERS_MAX: usize = 10_000;
 /// The limit that includes the members that are skipped by their names.
@@ -147,12 +149,22 @@ impl Reader {
 
     fn unpack_tar(&mut self, place: &Place, input: &mut dyn Read) -> Result<(), Error> {
         // Raw entries count against the limits, whereas a long name would be read at any size.
+        let mut long_name = None;
         for entry in tar::Archive::new(input).entries()?.raw(true) {
             let mut entry = entry?;
             let (kind, size) = (entry.header().entry_type(), entry.size());
             self.count_unpacked(size.saturating_add(TAR_BLOCK_LEN))?;
 
-            let place = place.child(&entry.path_bytes());
+            if kind.is_gnu_longname() || kind.is_pax_local_extensions() {
+                long_name = read_long_name(kind, &mut entry)?.or(long_name);
+                continue;
+            }
+            if kind.is_gnu_longlink() {
+                continue;
+            }
+
+            let name = long_name.take().unwrap_or_else(|| entry.path_bytes().into_owned());
+            let place = place.child(&name);
             let is_file = kind.is_file() || kind.is_symlink() || kind.is_hard_link();
             if is_file && self.admit(&place, size)? {
                 self.unpack_member(&place, &mut entry)?;
@@ -204,6 +216,20 @@ impl Reader {
     fn skip(&mut self, place: &Place, reason: SkipReason) {
         self.skipped.push(Skipped { file: place.file, member: place.member.clone(), reason });
     }
+}
+
+/// Returns the name that a GNU or PAX extension gives the next member.
+fn read_long_name(kind: tar::EntryType, extension: &mut dyn Read) -> io::Result<Option<Vec<u8>>> {
+    let mut bytes = Vec::new();
+    extension.take(TAR_EXTENSION_LEN_MAX).read_to_end(&mut bytes)?;
+
+    let name = if kind.is_gnu_longname() {
+        bytes.split(|byte| *byte == 0).next()
+    } else {
+        let mut records = tar::PaxExtensions::new(&bytes).flatten();
+        records.find(|it| it.key_bytes() == b"path").map(|it| it.value_bytes())
+    };
+    Ok(name.map(<[u8]>::to_vec))
 }
 
 fn is_tar(start: &[u8]) -> bool {

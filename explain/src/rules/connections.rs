@@ -3,13 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::voting::{STALL_MS, is_stalled, is_startup};
-use crate::event::{Cause, Event, Fact, Sid};
+use super::witnesses::{State, Witnesses};
+use crate::event::{Cause, Event, Fact, Role, Sid};
 use crate::finding::{Arg, Findings};
-use crate::kinds::Topic;
+use crate::kinds::{Kind, Topic};
 use crate::terms::History;
 
 /// `explained` holds the positions of the lines that another finding accounts for.
-pub(super) fn explain(history: &History, explained: &BTreeSet<u32>, findings: &mut Findings) {
+pub(super) fn explain(
+    history: &History,
+    witnesses: &Witnesses,
+    explained: &BTreeSet<u32>,
+    findings: &mut Findings,
+) {
     let mut last_heard: BTreeMap<(u32, Sid), u32> = BTreeMap::new();
     for event in &history.events {
         last_heard.extend(event.notification().map(|it| ((event.log, it.from), event.position)));
@@ -53,7 +59,9 @@ pub(super) fn explain(history: &History, explained: &BTreeSet<u32>, findings: &m
                     let answers_later = last_heard.get(&(event.log, peer)) > Some(&event.position);
                     let topic =
                         unreachable_topic(event, printed, &address, is_starting, answers_later);
-                    findings.add(topic, Some(peer), event).arg("address", Arg::Text(address));
+                    let (topic, proof) = blame_process(topic, witnesses, peer, event);
+                    let finding = findings.add(topic, Some(peer), event).cite(proof);
+                    finding.arg("address", Arg::Text(address));
                 }
                 Fact::SmallerId { peer } if is_stalled && !heard.contains(&peer) => {
                     if !dropped.insert(peer) || waited_ms >= STALL_MS {
@@ -99,6 +107,32 @@ fn unreachable_topic(
         Some(Cause::NoRoute) => Topic::PortUnreachableRoute,
         None if is_name_only(printed) => Topic::PortUnreachableName,
         _ => Topic::PortUnreachable,
+    }
+}
+
+/// Replaces the topic of a refusal if the peer's own log shows that it did not run, and returns that
+/// line too.
+fn blame_process<'a>(
+    topic: Topic,
+    witnesses: &Witnesses<'a>,
+    peer: Sid,
+    refusal: &Event,
+) -> (Topic, Option<&'a Event>) {
+    if topic.kind() != Kind::PortRefused {
+        return (topic, None);
+    }
+    match witnesses.state(peer, refusal) {
+        Some(State::Stopped(stop)) => (Topic::PortRefusedStopped, Some(stop)),
+        // A follower that runs may be silent for days, but logs when its leader holds an election.
+        Some(State::Down { last, start })
+            if last.role == Some(Role::Following)
+                && last.leader.is_some()
+                && last.leader == refusal.server
+                && witnesses.term_of(refusal).role == Some(Role::Looking) =>
+        {
+            (Topic::PortRefusedDown, Some(start))
+        }
+        _ => (topic, None),
     }
 }
 

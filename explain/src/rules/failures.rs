@@ -1,7 +1,8 @@
 //! Why a server lost its leader.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use super::witnesses::{State, Witnesses};
 use crate::event::{Cause, Event, Fact, Role, Setting, Sid, Stage};
 use crate::finding::{Arg, Findings};
 use crate::kinds::{Kind, Topic};
@@ -18,9 +19,12 @@ type Leadership = (Sid, u32);
 
 struct Failures<'a, 'b> {
     history: &'a History,
+    witnesses: &'a Witnesses<'a>,
     findings: &'a mut Findings<'b>,
     /// The leaders that logged the loss of their quorum.
     resigned: BTreeSet<Leadership>,
+    /// The leaders that logged a clean stop, with that line.
+    stops: BTreeMap<Leadership, &'a Event>,
     /// The leaders whose end a finding explains.
     ended: BTreeSet<Leadership>,
     /// The positions of the connection errors that a stopped leader explains.
@@ -30,6 +34,7 @@ struct Failures<'a, 'b> {
 /// Returns the positions of the connection errors that need no finding of their own.
 pub(super) fn explain(
     history: &History,
+    witnesses: &Witnesses,
     settings: &Settings,
     slow_syncs: &BTreeSet<SyncKey>,
     findings: &mut Findings,
@@ -39,11 +44,15 @@ pub(super) fn explain(
         .iter()
         .filter(|it| history.find(it, |fact| fact.is(Kind::QuorumLost)).is_some());
     let resigned: BTreeSet<Leadership> = resigned.filter_map(leadership).collect();
+    let leaders = history.terms.iter().filter(|it| it.role == Some(Role::Leading));
+    let stops = leaders.filter_map(|it| leadership(it).zip(history.find(it, Fact::is_clean_stop)));
     let mut failures = Failures {
         history,
+        witnesses,
         findings,
         ended: resigned.clone(),
         resigned,
+        stops: stops.collect(),
         explained: BTreeSet::new(),
     };
 
@@ -169,10 +178,21 @@ impl Failures<'_, '_> {
         let decision = successor.map(|it| &history.events[it.events.start]).filter(is_soon);
         let was_serving = matches!(loss.stage, None | Some(Stage::Broadcast));
 
+        // Without a refusal, only aligned clocks tie the leader's stop to this loss.
+        let stop = match term.leader.and_then(|leader| self.witnesses.state(leader, loss)) {
+            Some(State::Stopped(stop)) => Some(stop),
+            _ if refusal.is_some() => leadership(term).and_then(|it| self.stops.get(&it).copied()),
+            _ => None,
+        };
+        let has_ended = stop.or(refusal).is_some() && !still_leads && !has_resigned;
+
         let (topic, proof) = match loss.cause {
-            Some(Cause::ClosedByPeer) if refusal.is_some() && !still_leads && !has_resigned => {
+            Some(Cause::ClosedByPeer) if has_ended => {
                 self.explained.extend(after().filter(is_refusal).map(|it| it.position));
-                (Topic::LeaderStopped, refusal)
+                match stop {
+                    Some(_) => (Topic::LeaderStoppedClean, stop),
+                    None => (Topic::LeaderStopped, refusal),
+                }
             }
             Some(Cause::ReadTimeout) if was_serving && decision.is_some() => {
                 (Topic::LeaderTimedOut, decision)
@@ -191,6 +211,7 @@ impl Failures<'_, '_> {
         if let Some(start) = events.get(term.events.end).filter(|it| it.fact == Fact::Started)
             && start.log == term.log
             && term.role == Some(Role::Leading)
+            && self.history.find(term, Fact::is_clean_stop).is_none()
             && leadership(term).is_some_and(|it| self.ended.insert(it))
         {
             let finding = self.findings.add(Topic::LeaderStoppedRestarted, term.server, start);

@@ -21,7 +21,9 @@ mod resets;
 mod sync;
 mod timeouts;
 mod voting;
+mod witnesses;
 
+use self::witnesses::Witnesses;
 use crate::finding::Findings;
 use crate::order::Order;
 use crate::settings::Settings;
@@ -38,10 +40,11 @@ pub(crate) fn apply(
     let undone = expiries::undone(history, order);
     notices::explain(history, &undone, findings);
     let slow_syncs = sync::explain(history, findings);
-    let mut explained = failures::explain(history, settings, &slow_syncs, findings);
+    let witnesses = Witnesses::new(history, order);
+    let mut explained = failures::explain(history, &witnesses, settings, &slow_syncs, findings);
     explained.extend(ports::explain(history, findings));
     voting::explain(history, findings);
-    connections::explain(history, &explained, findings);
+    connections::explain(history, &witnesses, &explained, findings);
     clients::explain(history, &undone, findings);
     guarantees::check(history, order, findings);
     resets::check_standalone(history, findings);

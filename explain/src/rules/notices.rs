@@ -42,6 +42,7 @@ pub(super) fn explain(history: &History, undone: &Undone, findings: &mut Finding
 fn subject(notice: &Notice, captures: &Captures, event: &Event) -> Option<Sid> {
     match notice.topic.kind() {
         _ if notice.is_quoted => event.server,
+        _ if notice.topic == Topic::SetupLock => event.server,
         Kind::Harmless | Kind::ClientActivity | Kind::Setup => None,
         Kind::Status | Kind::UnresolvedName => None,
         _ => captures.get_u32(Field::Peer).or(event.server),
@@ -63,7 +64,22 @@ fn distinction(notice: &Notice, captures: &Captures, event: &Event) -> Distincti
 }
 
 pub(crate) fn topic(notice: &Notice, captures: &Captures) -> Topic {
+    if notice.topic == Topic::ClientAhead {
+        return client_ahead_topic(captures.u64(Field::Zxid), captures.u64(Field::OwnZxid));
+    }
     captures.get(Field::Length).and_then(invalid_length_topic).unwrap_or(notice.topic)
+}
+
+fn client_ahead_topic(seen: u64, own: u64) -> Topic {
+    // A new leader reports the counter 0 until the first write. A server in epoch 0 never had one.
+    let is_start_of_epoch = split_zxid(seen).1 == 0 && split_zxid(own).0 > 0;
+    if own == 0 {
+        Topic::ClientAheadEmpty
+    } else if is_start_of_epoch {
+        Topic::ClientAheadEpoch
+    } else {
+        Topic::ClientAhead
+    }
 }
 
 /// Returns the captures as the arguments of a sentence.
@@ -75,6 +91,10 @@ pub(crate) fn args(history: &History, captures: &Captures) -> Args {
             Format::Hex => Arg::zxid(value),
             Format::Duration => Arg::Number(value),
             Format::Server => Arg::server(value as Sid),
+            Format::Servers => {
+                let words = history.words[value as usize].split_ascii_whitespace();
+                Arg::servers(words.filter_map(|id| id.parse().ok()))
+            }
             Format::Word => Arg::text(&history.words[value as usize]),
             Format::Address => Arg::Text(history.address(value as Word)),
             Format::Role => continue,

@@ -19,6 +19,7 @@ pub(super) fn is_change(fact: &Fact) -> bool {
 pub(super) fn is_dynamic(history: &History) -> bool {
     history.events.iter().any(|it| {
         is_change(&it.fact)
+            || it.fact.has_topic(Topic::ReconfigActive)
             || it.fact.has_topic(Topic::ReconfigElection)
             || it.fact.has_topic(Topic::ReconfigJoiner)
     })

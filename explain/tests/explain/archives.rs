@@ -143,3 +143,26 @@ fn each_skipped_member_has_its_reason() {
     assert_eq!(report.summary.epochs.len(), 2, "the lines before the damage are read");
     assert!(report.summary.headline.iter().any(|it| it.key == "finding.headline.skipped"));
 }
+
+#[test]
+fn a_member_keeps_a_name_that_exceeds_its_tar_header() {
+    // The header has room for 100 bytes, and those alone would name a directory.
+    let name = format!("{}/zookeeper/0.log", "a".repeat(99));
+    let mut archive = tar::Builder::new(Vec::new());
+    let append = |archive: &mut tar::Builder<Vec<u8>>, name: &str| {
+        let log = b"INFO LOOKING";
+        let mut header = tar::Header::new_gnu();
+        header.set_size(log.len() as u64);
+        archive.append_data(&mut header, name, &log[..]).expect("a valid name");
+    };
+
+    append(&mut archive, &name);
+    let records = [("mtime", &b"1.5"[..]), ("path", "日志/1.log".as_bytes())];
+    archive.append_pax_extensions(records).expect("in memory");
+    append(&mut archive, "cut/");
+    append(&mut archive, "2.log");
+
+    let report = explain(&[archive.into_inner().expect("in memory")]);
+    let members = report.rows(0..report.summary.lines).into_iter().filter_map(|row| row.member);
+    assert_eq!(Vec::from_iter(members), [name.as_str(), "日志/1.log", "2.log"]);
+}

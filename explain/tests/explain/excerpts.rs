@@ -70,3 +70,12 @@ fn only_the_first_routine_lines_are_recorded() {
     let report = explain(&["INFO Processing ruok command from /10.0.0.9:1\n".repeat(50)]);
     assert_eq!((topics(&report), report.summary.explained), (vec!["harmless.command".into()], 10));
 }
+
+#[test]
+fn a_goodbye_names_the_address_with_or_without_a_server_id() {
+    for id in ["", "sid:2 "] {
+        let report = explain(&[format!("WARN ******* GOODBYE {id}/10.0.0.2:41000 ********")]);
+        let address = zablab_explain::Arg::Text("10.0.0.2:41000".into());
+        assert_eq!(report.summary.findings[0].args["address"], address);
+    }
+}

@@ -3,6 +3,7 @@
 mod archives;
 mod chart;
 mod clients;
+mod copies;
 mod cuts;
 mod evidence;
 mod excerpts;
@@ -10,6 +11,7 @@ mod incidents;
 mod later_lines;
 mod layouts;
 mod own_messages;
+mod own_states;
 mod pauses;
 mod ports;
 mod runs;

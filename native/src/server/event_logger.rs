@@ -8,6 +8,10 @@ mod clients;
 mod delays;
 mod election;
 mod peers;
+#[cfg(test)]
+pub mod read_back;
+#[cfg(test)]
+mod reader_tests;
 
 use std::net::SocketAddr;
 use std::sync::Arc;

@@ -13,7 +13,7 @@ const ALLOWED: &[(&str, &str, &[&str])] = &[
     ("zablab-explain", "explain", &[]),
     ("zablab-explain-wasm", "wasm/explain", &["zablab-explain"]),
     ("zablab-sim", "sim", &["zablab-cli", "zablab-core", "zablab-explain"]),
-    ("zablab", "native", &["zablab-cli", "zablab-core"]),
+    ("zablab", "native", &["zablab-cli", "zablab-core", "zablab-explain"]),
     ("zablab-wasm", "wasm", &["zablab-cli", "zablab-core", "zablab-explain", "zablab-sim"]),
     (
         "zablab-tests",

@@ -18,8 +18,11 @@ const RETRY_DELAY: Duration = Duration::from_secs(10);
 /// not. It ends when all peers have been resolved.
 pub fn warn_if_on_loopback(config: &ServerConfig) -> impl Future<Output = ()> + use<> {
     let membership = &config.membership;
-    let own = membership.own.iter().filter(|_| !config.sockets.listens_on_all);
-    let own: Vec<HostPort> = own.flat_map(|it| it.election_addrs()).cloned().collect();
+    let own: Vec<HostPort> = if config.sockets.listens_on_all {
+        Vec::new()
+    } else {
+        membership.own.iter().flat_map(|it| it.election_addrs()).cloned().collect()
+    };
     let servers = membership.ensemble.iter().flat_map(|ensemble| &ensemble.servers);
     let peers = servers.filter(|(id, _)| **id != membership.me);
     let peers = peers.flat_map(|(_, it)| it.election_addrs()).cloned().collect();
@@ -81,6 +84,7 @@ mod tests {
     use std::io;
 
     use super::*;
+    use crate::server::event_logger::read_back::{explain, topics};
 
     #[tokio::test]
     async fn warns_only_if_this_server_alone_is_on_loopback() {
@@ -102,7 +106,10 @@ mod tests {
         ] {
             let warning = find_mismatch(&resolver, &addrs(own), addrs(peers)).await;
             assert_eq!(warning.is_some(), warns, "{own} with {peers}");
-            assert!(warning.is_none_or(|text| text.contains(expected)));
+            if let Some(warning) = warning {
+                assert!(warning.contains(expected));
+                assert_eq!(topics(&explain(|| warn!("{warning}"))), ["loopback"]);
+            }
         }
     }
 }
