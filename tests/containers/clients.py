@@ -8,19 +8,21 @@ from contextlib import contextmanager
 from engine import WAIT_LIMIT_S, wait_until
 from kazoo.client import KazooClient
 
+LOOPBACK = "127.0.0.1"
 
-def four_letter_word(port: int, word: str) -> str:
+
+def four_letter_word(port: int, word: str, host: str = LOOPBACK) -> str:
     """Returns the reply, or an empty text if the server cannot be reached."""
     try:
-        with socket.create_connection(("127.0.0.1", port), timeout=3) as connection:
+        with socket.create_connection((host, port), timeout=3) as connection:
             connection.sendall(word.encode())
             return connection.makefile().read()
     except OSError:
         return ""
 
 
-def mode(port: int) -> str:
-    match = re.search(r"Mode: (\w+)", four_letter_word(port, "srvr"))
+def mode(port: int, host: str = LOOPBACK) -> str:
+    match = re.search(r"Mode: (\w+)", four_letter_word(port, "srvr", host))
     return match[1] if match else "none"
 
 
@@ -32,8 +34,8 @@ def wait_for_leader(ports: list[int]) -> int:
 
 
 @contextmanager
-def session(port: int) -> Iterator[KazooClient]:
-    client = KazooClient(f"127.0.0.1:{port}")
+def session(port: int, *hosts: str) -> Iterator[KazooClient]:
+    client = KazooClient([f"{host}:{port}" for host in hosts or [LOOPBACK]])
     client.start(timeout=WAIT_LIMIT_S)
     try:
         yield client
@@ -47,7 +49,7 @@ def create(port: int, path: str) -> None:
         client.create(path)
 
 
-def created_paths(port: int) -> list[str]:
-    with session(port) as client:
+def created_paths(port: int, host: str = LOOPBACK) -> list[str]:
+    with session(port, host) as client:
         client.sync("/")
         return sorted(f"/{name}" for name in client.get_children("/") if name != "zookeeper")

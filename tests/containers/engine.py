@@ -54,7 +54,11 @@ def isolate(directory: Path) -> None:
     run("ip", "address", "add", f"{NAME_SERVER}/32", "dev", "lo")
     (directory / "resolv.conf").write_text(f"nameserver {NAME_SERVER}\n")
     run("mount", "--bind", directory / "resolv.conf", "/etc/resolv.conf")
+    os.environ.update(configure(directory))
 
+
+def configure(directory: Path) -> dict[str, str]:
+    """Returns the variables with which Podman keeps its state in `directory`."""
     (directory / "containers.conf").write_text(f"""
         [containers]
         default_ulimits = ["nofile=4096:4096", "nproc=4096:4096"]
@@ -74,8 +78,10 @@ def isolate(directory: Path) -> None:
         graphroot = "{directory}/storage"
         runroot = "{directory}/run"
     """)
-    os.environ["CONTAINERS_CONF"] = str(directory / "containers.conf")
-    os.environ["CONTAINERS_STORAGE_CONF"] = str(directory / "storage.conf")
+    return {
+        "CONTAINERS_CONF": str(directory / "containers.conf"),
+        "CONTAINERS_STORAGE_CONF": str(directory / "storage.conf"),
+    }
 
 
 def import_image(directory: Path, name: str) -> None:
