@@ -52,6 +52,8 @@
     views?: readonly StageView[] | undefined;
     /** Replaces the narration, and with it the highlight of the hosts that it names. */
     customCaption?: Snippet | undefined;
+    /** Replaces the logs and the evidence. */
+    customBand?: Snippet | undefined;
     /** Starts free play with another number of hosts. */
     onresize?: ((size: FreePlaySize) => Promise<void>) | undefined;
     /** Whether the caption suggests what to try next. */
@@ -69,6 +71,7 @@
     overlay,
     views,
     customCaption,
+    customBand,
     onresize,
     suggests = false,
     inspector,
@@ -257,20 +260,24 @@
 {/snippet}
 
 {#snippet evidence()}
-  <LazyComponent
-    load={() => import("./LabBand.svelte")}
-    {lab}
-    {workspace}
-    {viewpoint}
-    hasLogs={!viewHasLogs}
-    hasRuleButton={!hasRuleButton}
-    fold={
-      isBandFolded
-        ? { isOpen: isEvidenceOpen, toggle: () => (isEvidenceOpen = !isEvidenceOpen) }
-        : undefined
-    }
-    onentry={onlogs}
-  />
+  {#if customBand}
+    {@render customBand()}
+  {:else}
+    <LazyComponent
+      load={() => import("./LabBand.svelte")}
+      {lab}
+      {workspace}
+      {viewpoint}
+      hasLogs={!viewHasLogs}
+      hasRuleButton={!hasRuleButton}
+      fold={
+        isBandFolded
+          ? { isOpen: isEvidenceOpen, toggle: () => (isEvidenceOpen = !isEvidenceOpen) }
+          : undefined
+      }
+      onentry={onlogs}
+    />
+  {/if}
 {/snippet}
 
 <div
@@ -352,7 +359,7 @@
             {overlay}
             {corners}
             {arrangement}
-            omitsLogs={bandHasLogs && !viewHasLogs}
+            omitsLogs={customBand !== undefined || (bandHasLogs && !viewHasLogs)}
             onselect={select}
             onlog={onlogs}
           />
