@@ -287,6 +287,7 @@ kinds! {
         EpochConflictAhead "ahead",
         EpochConflictFiles "files",
         EpochConflictLogged "logged",
+        EpochConflictOlder "older",
     }
     Exit "exit" (Event, Fault) lesson "reading-logs" {
         ExitClean "clean",

@@ -516,6 +516,7 @@ impl<'a> Case<'a> {
                     is_involved && is_long && !has_stopped
                 }
                 Part::Exit | Part::Leadership => fits,
+                _ if DOWN.contains(&finding.id) && self.has(context, Kind::QuorumLost) => true,
                 Part::Connection => !is_brief,
                 // The connections of the previous process say nothing about a failure to rejoin.
                 Part::Link if self.absences.iter().all(|it| it.is_start(context.history)) => false,

@@ -108,8 +108,8 @@ fn followers_that_were_down_explain_a_lost_quorum() {
     let leader = Log::serving(3)
         .line(9000, "WARN no longer Leading: no quorum responded within syncLimit=5")
         .look(9001, &[1, 2])
-        .join(30_300, 3, 3, 2);
-    let restart = |log: Log, id| log.start(30_000, id).join(30_300, id, 3, 2);
+        .join(12_300, 3, 3, 2);
+    let restart = |log: Log, id| log.start(12_000, id).join(12_300, id, 3, 2);
 
     for (last_line, expected) in [
         ("INFO snapshot of 0x7 took 1 ms", "port-refused.down"),

@@ -68,7 +68,7 @@ fn the_reader_knows_why_a_server_leaves_its_role() {
         LeaderUnreachable => (LEARNERS, "quorum-port"),
         LeaderLost => (LEARNERS, "leader-lost.closed"),
         LeaderSilent => (LEARNERS, "leader-lost.silent"),
-        OldEpoch => (LEARNERS, "epoch-conflict.accepted"),
+        OldEpoch => (LEARNERS, "epoch-conflict.older"),
         ProtocolError => (LEARNERS, "leader-lost"),
         NoQuorumInTime => (LEADER, "not-established.sync"),
         QuorumLost => (LEADER, "quorum-lost"),
