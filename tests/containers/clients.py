@@ -35,7 +35,7 @@ def wait_for_leader(ports: list[int]) -> int:
 
 @contextmanager
 def session(port: int, *hosts: str) -> Iterator[KazooClient]:
-    client = KazooClient([f"{host}:{port}" for host in hosts or [LOOPBACK]])
+    client = KazooClient([f"{host}:{port}" for host in hosts or [LOOPBACK]], timeout=WAIT_LIMIT_S)
     client.start(timeout=WAIT_LIMIT_S)
     try:
         yield client

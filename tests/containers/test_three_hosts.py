@@ -25,6 +25,7 @@ from listings import BLOCK, OPTION, Step, matches, parse_block  # noqa: E402
 PAGE = (ROOT / "docs/guide/three-hosts.md").read_text(encoding="utf-8")
 PACKAGING = ROOT / "native/packaging"
 SERVERS = {"zoo1": "192.0.2.11", "zoo2": "192.0.2.12", "zoo3": "192.0.2.13"}
+PRINT_LOG = {"package": "cat /run/zablab.log", "compose": "podman logs --latest"}
 # The page gives the id of zoo1, and asks its reader to write each host's own.
 FIRST_ID = re.compile(r"(?<=echo )1\b|(?<=ZOO_MY_ID: )1\b")
 
@@ -204,6 +205,8 @@ def test_a_client_keeps_its_session_and_its_data(
 
         reader.follow("Replace a disk")
         reader.check()
+        log = hosts["zoo3"].run(PRINT_LOG[method])
+        assert "no data found" in log.rsplit("starting zablab", 1)[1]
         for address in SERVERS.values():
             assert created_paths(2181, address) == ["/held", "/hello"]
         assert client.retry(client.exists, "/held").ephemeralOwner == client.client_id[0]
