@@ -19,7 +19,7 @@ pub(super) const SECURE_PORT_IS_STATIC: &str = "the secure client port of ZooKee
     supported with reconfigEnabled or dynamicConfigFile; move it to secureClientPort";
 
 impl ConfigReader {
-    /// Reads the address of the TLS-only port from `secureClientPort` or from the line of the server
+    /// Reads the address of the TLS-only port from `secureClientPort` or from the line of server
     /// `me`. If both are set they must agree. Must be called before the `server.N` lines are taken.
     pub(super) fn secure_client_addr(
         &mut self,

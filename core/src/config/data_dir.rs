@@ -33,7 +33,7 @@ impl ConfigReader {
         Ok(PurgeConfig { keep: keep.max(SNAPSHOTS_KEPT_MIN), interval_ms })
     }
 
-    /// Reads a number of hours or, as in ZooKeeper 3.10 (`Time.parseTimeInterval`), of another unit.
+    /// Reads a number of hours, or one with a unit as in ZooKeeper 3.10's `Time.parseTimeInterval`.
     fn purge_interval_ms(&mut self) -> Result<Option<u64>, ConfigError> {
         let Some(property) = self.take("autopurge.purgeInterval") else { return Ok(None) };
         let invalid = || property.invalid_value(INTERVAL_FORM);

@@ -35,8 +35,8 @@ impl Peer {
         }
     }
 
-    /// Records that the voter `from` has sent a notification on `conn`. An empty voter needs this in
-    /// any role, because only a connection's second notification is known to be current.
+    /// Records that the voter `from` has sent a notification on `conn`. An empty voter needs this
+    /// in any role, because only a connection's second notification is known to be current.
     pub(super) fn observe_notification(&mut self, ctx: &Context, from: ServerId, conn: ConnId) {
         if ctx.is_empty_voter() && ctx.members.quorums().is_voter(from) {
             self.empty_voter.on_arrival(from, conn);

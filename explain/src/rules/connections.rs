@@ -110,8 +110,8 @@ fn unreachable_topic(
     }
 }
 
-/// Replaces the topic of a refusal if the peer's own log shows that it did not run, and returns that
-/// line too.
+/// Replaces the topic of a refusal if the peer's own log shows that it did not run, and returns
+/// that line too.
 fn blame_process<'a>(
     topic: Topic,
     witnesses: &Witnesses<'a>,

@@ -105,8 +105,8 @@ fn is_product(path: &Path) -> bool {
     path.extension().is_some_and(|it| it == "rs") && !path.ends_with("event_logger/read_back.rs")
 }
 
-/// Returns the format strings of a macro's calls, outside the file's tests. If one has no words, the
-/// function that provides them follows it.
+/// Returns the format strings of a macro's calls, outside the file's tests. If one has no words,
+/// the function that provides them follows it.
 fn format_strings(source: &str, call: &str) -> Vec<String> {
     let source = source.split("#[cfg(test)]\nmod tests {").next().unwrap_or(source);
     let calls = source.match_indices(call).filter(|(at, _)| !source[..*at].ends_with('_'));
