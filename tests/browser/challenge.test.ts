@@ -5,7 +5,7 @@ import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
 import { thinned } from "../../www/tests/support/part";
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { expectAccessible, picture, sideways, SIZES } from "./harness";
 import { en, zh } from "./wording";
 
@@ -92,47 +92,44 @@ test.for(PLAYED)("$id can be solved with the keyboard alone", async ({ id, moves
     .toContain(en("lesson.finished"));
 });
 
-walkthrough(
-  "on a phone, a failed attempt is explained and refunded, and a wrong rule is refuted",
-  async ({ lab }) => {
-    const route = "#/challenge/ack-before-fsync";
-    const { page } = await lab.open({
-      route,
-      size: SIZES.phone,
-      language: "zh-CN",
-    });
-    const tap = async (selector: string): Promise<void> => {
-      await page.locator(selector).click();
-      await settle(page);
-    };
-    const crashesLeft = (): Promise<string | null> =>
-      page.locator("[data-budget=crash]").getAttribute("data-left");
+test("on a phone, a failed attempt is explained and refunded, and a wrong rule is refuted", async ({
+  lab,
+}) => {
+  const route = "#/challenge/ack-before-fsync";
+  const { page } = await lab.open({
+    route,
+    size: SIZES.phone,
+    language: "zh-CN",
+  });
+  const tap = async (selector: string): Promise<void> => {
+    await page.locator(selector).click();
     await settle(page);
-    await picture(page, "challenge-phone-1-start");
-    for (const line of ["crash 3", "wait"]) await move(page, line, (control) => control.click());
-    expect(await page.locator("[data-outcome=flushed]").innerText()).toContain("落盘已经完成");
-    expect(await crashesLeft()).toBe("2");
-    await picture(page, "challenge-phone-2-failed");
-    await expectAccessible(page);
-    await tap("[data-go-back]");
-    expect(await crashesLeft()).toBe("3");
+  };
+  const crashesLeft = (): Promise<string | null> =>
+    page.locator("[data-budget=crash]").getAttribute("data-left");
+  await settle(page);
+  await picture(page, "challenge-phone-1-start");
+  for (const line of ["crash 3", "wait"]) await move(page, line, (control) => control.click());
+  expect(await page.locator("[data-outcome=flushed]").innerText()).toContain("落盘已经完成");
+  expect(await crashesLeft()).toBe("2");
+  await picture(page, "challenge-phone-2-failed");
+  await expectAccessible(page);
+  await tap("[data-go-back]");
+  expect(await crashesLeft()).toBe("3");
 
-    await page.evaluate(() => (window.location.hash = "#/challenge/commit-rule"));
-    await page.locator("[data-answer=half]").waitFor();
-    await settle(page);
-    await picture(page, "challenge-phone-3-question");
-    await tap("[data-answer=half]");
-    expect(await page.locator("[data-status]").innerText()).toContain(
-      zh("challenge.status.refuted"),
-    );
-    await picture(page, "challenge-phone-4-refuted");
-    await expectAccessible(page);
-    await tap("[data-continue]");
-    await tap("[data-answer=correct]");
-    expect(await page.locator("[data-evidence]").innerText()).toMatch(
-      zh.like("challenge.evidence", { count: 3 }),
-    );
-    await picture(page, "challenge-phone-5-right");
-    expect(await sideways(page, "nothing")).toEqual([]);
-  },
-);
+  await page.evaluate(() => (window.location.hash = "#/challenge/commit-rule"));
+  await page.locator("[data-answer=half]").waitFor();
+  await settle(page);
+  await picture(page, "challenge-phone-3-question");
+  await tap("[data-answer=half]");
+  expect(await page.locator("[data-status]").innerText()).toContain(zh("challenge.status.refuted"));
+  await picture(page, "challenge-phone-4-refuted");
+  await expectAccessible(page);
+  await tap("[data-continue]");
+  await tap("[data-answer=correct]");
+  expect(await page.locator("[data-evidence]").innerText()).toMatch(
+    zh.like("challenge.evidence", { count: 3 }),
+  );
+  await picture(page, "challenge-phone-5-right");
+  expect(await sideways(page, "nothing")).toEqual([]);
+});

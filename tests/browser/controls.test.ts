@@ -7,7 +7,7 @@ import { overlap } from "../../www/tests/support/overlap";
 import { boxesOf, boxOf, centerOf, isInside, overlapsAmong, type Point } from "./boxes";
 import { fastForward } from "./clock";
 import { acting, holds, lastStep, prepare, PROPOSING, SERVING } from "./core";
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { expectAccessible, type Lab, picture, type Reader, SIZES, type Visit } from "./harness";
 import { button, opened, state } from "./reader";
 import { en, inOrder, zh } from "./wording";
@@ -61,136 +61,133 @@ async function labelDefects(page: Page): Promise<string[]> {
   return [...clipped, ...outside.map(({ name }) => name), ...overlapsAmong(labels)];
 }
 
-walkthrough(
-  "the keyboard moves through time, injects faults and sends requests",
-  async ({ lab }) => {
-    const { page } = await visit(lab, {}, ...ACKING);
-    const press = async (...keys: string[]): Promise<void> => {
-      for (const key of keys) await page.keyboard.press(key);
-    };
-    const act = (...keys: string[]): Promise<void> => acting(page, () => press(...keys));
-    const direction = async (key: string): Promise<number> => {
-      const now = (): Promise<number> => page.evaluate(() => window.zablab.lab.displayNow);
-      const before = await now();
-      await press(key);
-      await expect.poll(now, { message: key, interval: 10 }).not.toBe(before);
-      return Math.sign((await now()) - before);
-    };
+test("the keyboard moves through time, injects faults and sends requests", async ({ lab }) => {
+  const { page } = await visit(lab, {}, ...ACKING);
+  const press = async (...keys: string[]): Promise<void> => {
+    for (const key of keys) await page.keyboard.press(key);
+  };
+  const act = (...keys: string[]): Promise<void> => acting(page, () => press(...keys));
+  const direction = async (key: string): Promise<number> => {
+    const now = (): Promise<number> => page.evaluate(() => window.zablab.lab.displayNow);
+    const before = await now();
+    await press(key);
+    await expect.poll(now, { message: key, interval: 10 }).not.toBe(before);
+    return Math.sign((await now()) - before);
+  };
 
-    await press("2");
-    for (const key of [",", "ArrowLeft", "<", "PageUp", "Shift+ArrowLeft", "Home"])
-      expect(await direction(key), key).toBe(-1);
-    for (const key of [".", "ArrowRight", ">", "PageDown", "Shift+ArrowRight", "End", "End"])
-      expect(await direction(key), key).toBe(1);
-    await press("End");
-    await page.getByText(en("actions.notice.quiet")).waitFor();
-    await press("=", "-", "-");
-    await button(page, en("timeline.speed.menu", { speed: "0.5×" })).waitFor();
+  await press("2");
+  for (const key of [",", "ArrowLeft", "<", "PageUp", "Shift+ArrowLeft", "Home"])
+    expect(await direction(key), key).toBe(-1);
+  for (const key of [".", "ArrowRight", ">", "PageDown", "Shift+ArrowRight", "End", "End"])
+    expect(await direction(key), key).toBe(1);
+  await press("End");
+  await page.getByText(en("actions.notice.quiet")).waitFor();
+  await press("=", "-", "-");
+  await button(page, en("timeline.speed.menu", { speed: "0.5×" })).waitFor();
 
-    await prepare(page, ...ACKING);
-    await press("1", "ArrowDown", "u");
-    await page.getByText(en("actions.notice.duplicate")).waitFor();
-    for (const [key, step] of [
-      ["}", /^retime/],
-      ["h", /^hold/],
-      ["h", /^release/],
-      ["d", /^drop/],
-    ] as const) {
-      await act(key);
-      expect(await lastStep(page), key).toMatch(step);
-    }
+  await prepare(page, ...ACKING);
+  await press("1", "ArrowDown", "u");
+  await page.getByText(en("actions.notice.duplicate")).waitFor();
+  for (const [key, step] of [
+    ["}", /^retime/],
+    ["h", /^hold/],
+    ["h", /^release/],
+    ["d", /^drop/],
+  ] as const) {
+    await act(key);
+    expect(await lastStep(page), key).toMatch(step);
+  }
 
-    await prepare(page, ...SERVING);
-    await act("p", "2");
-    expect(await blockedLinks(page)).toBe("s1s2 s2s3");
-    await act("f");
-    await act("1", "c", "2");
-    expect(await blockedLinks(page)).toBe("s1s2");
-    await press("3", "Enter");
-    await action(page, "crash").and(page.locator(":focus")).waitFor();
-    await act("ArrowRight", "Enter");
-    expect(await lastStep(page)).toBe("pause 3");
-    await press("Escape", "Control+z");
-    await button(page, UNDONE_PAUSE).waitFor();
-    await press("[");
-    await button(
-      page,
-      en.like("timeline.branch.menu", {
-        name: en.like("timeline.action.partition", { target: "S2" }),
-      }),
-    ).waitFor();
-    await press("]");
-    await button(page, UNDONE_PAUSE).waitFor();
-    await press("b");
-    await page.locator("dialog input:focus").fill("mine");
-    await press("Enter");
-    await button(page, en("timeline.branch.menu", { name: "mine" })).waitFor();
+  await prepare(page, ...SERVING);
+  await act("p", "2");
+  expect(await blockedLinks(page)).toBe("s1s2 s2s3");
+  await act("f");
+  await act("1", "c", "2");
+  expect(await blockedLinks(page)).toBe("s1s2");
+  await press("3", "Enter");
+  await action(page, "crash").and(page.locator(":focus")).waitFor();
+  await act("ArrowRight", "Enter");
+  expect(await lastStep(page)).toBe("pause 3");
+  await press("Escape", "Control+z");
+  await button(page, UNDONE_PAUSE).waitFor();
+  await press("[");
+  await button(
+    page,
+    en.like("timeline.branch.menu", {
+      name: en.like("timeline.action.partition", { target: "S2" }),
+    }),
+  ).waitFor();
+  await press("]");
+  await button(page, UNDONE_PAUSE).waitFor();
+  await press("b");
+  await page.locator("dialog input:focus").fill("mine");
+  await press("Enter");
+  await button(page, en("timeline.branch.menu", { name: "mine" })).waitFor();
+  await page.locator("dialog").waitFor({ state: "detached" });
+  await act("2", "x");
+  await holds(page, "role(2) == DOWN");
+
+  await press("1", "w");
+  const prompt = page.getByRole("textbox", { name: en.like("console.command") });
+  await prompt.and(page.locator(":focus")).fill("create /typed");
+  await press("Enter");
+  await page.getByRole("log").getByText("Created /typed").waitFor();
+  await button(page, en("console.fold")).press("Enter");
+
+  // The page's commands.
+  for (const [key, tab] of Object.entries({
+    t: en("inspector.tab.znodes"),
+    i: en("inspector.tab.details"),
+    k: en("inspector.tab.checks"),
+    e: en("inspector.tab.events"),
+    D: en("view.data"),
+    s: en("view.diagram"),
+    g: en("view.servers"),
+  })) {
+    await press(key);
+    await page.getByRole("tab", { name: tab, selected: true }).waitFor();
+  }
+  for (const [key, selector] of Object.entries({
+    F: "[data-fault=Crash]",
+    "?": "dialog kbd",
+    y: "dialog input",
+  })) {
+    await press(key);
+    await page.locator(selector).first().waitFor();
+    await press("Escape");
     await page.locator("dialog").waitFor({ state: "detached" });
-    await act("2", "x");
-    await holds(page, "role(2) == DOWN");
+  }
+  await prepare(page, ...PROPOSING);
+  for (const [key, section] of Object.entries({
+    m: "messages",
+    v: "votes",
+    S: "sessions",
+  })) {
+    await press("e", key);
+    await page.locator(`[data-section="${section}"] [aria-expanded=true]`).first().waitFor();
+  }
+  await press("l");
+  await page.getByRole("tabpanel", { name: en("view.logs") }).waitFor();
+  await page.getByRole("tab", { name: en("view.servers") }).click();
+  await press("o");
+  await page.locator("[data-host=c1][aria-pressed=true]").waitFor();
+  await press("R");
+  await page
+    .locator("[aria-live]", {
+      hasText: inOrder(en("stage.name.server", { sid: 1 }), en("stage.name.server", { sid: 3 })),
+    })
+    .waitFor();
+  await press("r");
+  const caption = await page.locator(".narration .text").innerText();
+  await page.locator("[aria-live]", { hasText: caption }).waitFor();
+  await press("/");
+  await page
+    .getByRole("tabpanel", { name: en("view.diagram") })
+    .locator("input:focus")
+    .waitFor();
+});
 
-    await press("1", "w");
-    const prompt = page.getByRole("textbox", { name: en.like("console.command") });
-    await prompt.and(page.locator(":focus")).fill("create /typed");
-    await press("Enter");
-    await page.getByRole("log").getByText("Created /typed").waitFor();
-    await button(page, en("console.fold")).press("Enter");
-
-    // The page's commands.
-    for (const [key, tab] of Object.entries({
-      t: en("inspector.tab.znodes"),
-      i: en("inspector.tab.details"),
-      k: en("inspector.tab.checks"),
-      e: en("inspector.tab.events"),
-      D: en("view.data"),
-      s: en("view.diagram"),
-      g: en("view.servers"),
-    })) {
-      await press(key);
-      await page.getByRole("tab", { name: tab, selected: true }).waitFor();
-    }
-    for (const [key, selector] of Object.entries({
-      F: "[data-fault=Crash]",
-      "?": "dialog kbd",
-      y: "dialog input",
-    })) {
-      await press(key);
-      await page.locator(selector).first().waitFor();
-      await press("Escape");
-      await page.locator("dialog").waitFor({ state: "detached" });
-    }
-    await prepare(page, ...PROPOSING);
-    for (const [key, section] of Object.entries({
-      m: "messages",
-      v: "votes",
-      S: "sessions",
-    })) {
-      await press("e", key);
-      await page.locator(`[data-section="${section}"] [aria-expanded=true]`).first().waitFor();
-    }
-    await press("l");
-    await page.getByRole("tabpanel", { name: en("view.logs") }).waitFor();
-    await page.getByRole("tab", { name: en("view.servers") }).click();
-    await press("o");
-    await page.locator("[data-host=c1][aria-pressed=true]").waitFor();
-    await press("R");
-    await page
-      .locator("[aria-live]", {
-        hasText: inOrder(en("stage.name.server", { sid: 1 }), en("stage.name.server", { sid: 3 })),
-      })
-      .waitFor();
-    await press("r");
-    const caption = await page.locator(".narration .text").innerText();
-    await page.locator("[aria-live]", { hasText: caption }).waitFor();
-    await press("/");
-    await page
-      .getByRole("tabpanel", { name: en("view.diagram") })
-      .locator("input:focus")
-      .waitFor();
-  },
-);
-
-walkthrough("the mouse adds a client, causes an outage and measures it", async ({ lab }) => {
+test("the mouse adds a client, causes an outage and measures it", async ({ lab }) => {
   const { page } = await visit(lab, {}, ...SERVING.slice(0, 2));
 
   // There is no client yet.

@@ -5,7 +5,7 @@ import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
 import { SCRIPT_HEADER } from "../../www/src/engine/model/setups/presets";
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { expectAccessible, SIZES, waitFor } from "./harness";
 import { openPanel, opened, state } from "./reader";
 import { en, inOrder } from "./wording";
@@ -155,68 +155,65 @@ test("the diagram fits, traces a message's causes, and compares branches", async
   await close();
 });
 
-walkthrough(
-  "the data view shows a lock queue, and the Znodes tab edits the tree",
-  async ({ lab }) => {
-    const { page, close } = await lab.open({ greeted: true, calm: true });
-    await play(page, 3, [
-      "c1: connect 1 timeout 4s",
-      "c2: connect 2",
-      "c3: connect 3",
-      ...["c1", "c2", "c3"].map((client) => `${client}: lock /locks`),
-      "c1: pause",
-      "run for 8s",
-    ]);
-    await page.getByRole("tab", { name: en("view.data") }).click();
-    const view = page.getByRole("region", { name: en("data.title") });
-    for (const text of [
-      en("data.believes.lock"),
-      en("data.deletedWith", { client: "C1" }),
-      en("stage.claim.waitsFor", { client: "C2" }),
-    ]) {
-      await view.getByText(text).waitFor();
-    }
-    expect(await view.locator("[data-watch]").getAttribute("data-watch")).toMatch(/lock-0+1$/);
-    await view.getByRole("button", { name: /^lock-0000000001/ }).click();
-    await openPanel(page, en("inspector.tab.details"));
-    const details = page.locator("[data-znode-details]");
-    expect(await details.innerText()).toMatch(
-      inOrder(/cZxid.*0x1000000.*world:anyone\s+cdrwa/, en("data.fencing")),
-    );
+test("the data view shows a lock queue, and the Znodes tab edits the tree", async ({ lab }) => {
+  const { page, close } = await lab.open({ greeted: true, calm: true });
+  await play(page, 3, [
+    "c1: connect 1 timeout 4s",
+    "c2: connect 2",
+    "c3: connect 3",
+    ...["c1", "c2", "c3"].map((client) => `${client}: lock /locks`),
+    "c1: pause",
+    "run for 8s",
+  ]);
+  await page.getByRole("tab", { name: en("view.data") }).click();
+  const view = page.getByRole("region", { name: en("data.title") });
+  for (const text of [
+    en("data.believes.lock"),
+    en("data.deletedWith", { client: "C1" }),
+    en("stage.claim.waitsFor", { client: "C2" }),
+  ]) {
+    await view.getByText(text).waitFor();
+  }
+  expect(await view.locator("[data-watch]").getAttribute("data-watch")).toMatch(/lock-0+1$/);
+  await view.getByRole("button", { name: /^lock-0000000001/ }).click();
+  await openPanel(page, en("inspector.tab.details"));
+  const details = page.locator("[data-znode-details]");
+  expect(await details.innerText()).toMatch(
+    inOrder(/cZxid.*0x1000000.*world:anyone\s+cdrwa/, en("data.fencing")),
+  );
 
-    await openPanel(page, en("inspector.tab.znodes"));
-    const send = async (button: string, outcome: string | RegExp): Promise<void> => {
-      const form = page.getByRole("form");
-      await form.getByRole("button", { name: button }).click();
-      await form.getByRole("button", { name: en("data.form.awaitReply") }).click();
-      await form.getByText(outcome).waitFor();
-    };
-    await page.getByRole("button", { name: en("data.form.new") }).click();
-    await page.getByRole("textbox", { name: en("data.form.path") }).fill("/missing/child");
-    await send(en("data.form.create"), en("data.code.NONODE"));
-    await page.getByRole("textbox", { name: en("data.form.path") }).fill("/<b>");
-    await page.getByRole("textbox", { name: en("data.details.data") }).fill("v1");
-    await send(en("data.form.create"), en.like("data.form.succeeded"));
-    await page.getByRole("tree").press("Home");
-    await page.keyboard.press("ArrowDown");
-    await page
-      .getByRole("form", { name: en("data.form.edit") })
-      .getByRole("textbox")
-      .fill("v2");
-    await send(en("data.form.save"), en.like("data.form.succeeded"));
-    await expectAccessible(page);
-    expect(await exportedTexts(page)).toEqual(
-      expect.arrayContaining(["<b>", '"v2"', en("stage.claim.held.lock")]),
-    );
-    await send(en("data.form.delete"), en.like("data.form.succeeded"));
-    expect(await page.getByRole("treeitem", { name: "<b>" }).count()).toBe(0);
+  await openPanel(page, en("inspector.tab.znodes"));
+  const send = async (button: string, outcome: string | RegExp): Promise<void> => {
+    const form = page.getByRole("form");
+    await form.getByRole("button", { name: button }).click();
+    await form.getByRole("button", { name: en("data.form.awaitReply") }).click();
+    await form.getByText(outcome).waitFor();
+  };
+  await page.getByRole("button", { name: en("data.form.new") }).click();
+  await page.getByRole("textbox", { name: en("data.form.path") }).fill("/missing/child");
+  await send(en("data.form.create"), en("data.code.NONODE"));
+  await page.getByRole("textbox", { name: en("data.form.path") }).fill("/<b>");
+  await page.getByRole("textbox", { name: en("data.details.data") }).fill("v1");
+  await send(en("data.form.create"), en.like("data.form.succeeded"));
+  await page.getByRole("tree").press("Home");
+  await page.keyboard.press("ArrowDown");
+  await page
+    .getByRole("form", { name: en("data.form.edit") })
+    .getByRole("textbox")
+    .fill("v2");
+  await send(en("data.form.save"), en.like("data.form.succeeded"));
+  await expectAccessible(page);
+  expect(await exportedTexts(page)).toEqual(
+    expect.arrayContaining(["<b>", '"v2"', en("stage.claim.held.lock")]),
+  );
+  await send(en("data.form.delete"), en.like("data.form.succeeded"));
+  expect(await page.getByRole("treeitem", { name: "<b>" }).count()).toBe(0);
 
-    await page.setViewportSize(SIZES.phone);
-    const viewport = view.locator(".viewport");
-    await view.locator(".znode.compact").first().waitFor();
-    expect(
-      await viewport.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth),
-    ).toBe(0);
-    await close();
-  },
-);
+  await page.setViewportSize(SIZES.phone);
+  const viewport = view.locator(".viewport");
+  await view.locator(".znode.compact").first().waitFor();
+  expect(await viewport.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(
+    0,
+  );
+  await close();
+});

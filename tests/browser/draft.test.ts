@@ -2,10 +2,10 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
-import dialogs from "../../messages/en/dialogs.json";
 import { test } from "./fixtures";
 import type { Lab } from "./harness";
-import { opened } from "./reader";
+import { click, opened } from "./reader";
+import { en } from "./wording";
 
 /** Returns the page, and a function after which the host serves the complete one. */
 async function openDraft(lab: Lab, route: string): Promise<[Page, () => void]> {
@@ -24,7 +24,7 @@ async function openDraft(lab: Lab, route: string): Promise<[Page, () => void]> {
   return [page, () => (tag = "")];
 }
 
-const notice = (page: Page) => page.getByRole("status").getByText(dialogs["draft.building"]);
+const notice = (page: Page) => page.getByRole("status").getByText(en("draft.building"));
 
 test("the log reader says that it is being built, and then appears", async ({ lab }) => {
   const [page, complete] = await openDraft(lab, "#/logs");
@@ -38,8 +38,8 @@ test("the log reader says that it is being built, and then appears", async ({ la
 test("an HTML file is saved once it has been built", async ({ lab }) => {
   const [page, complete] = await openDraft(lab, "#/lab");
   await opened(page);
-  await page.getByRole("button", { name: "Share" }).click();
-  await page.getByRole("button", { name: dialogs["share.html"] }).click();
+  await click(page, en("header.share"));
+  await click(page, en("share.html"));
   await notice(page).waitFor();
 
   const saved = page.waitForEvent("download");

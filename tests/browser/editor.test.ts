@@ -2,7 +2,7 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { expectAccessible, picture, sideways, SIZES, waitFor } from "./harness";
 import { button, opened } from "./reader";
 import { en, zh } from "./wording";
@@ -17,54 +17,51 @@ async function runAndCheck(page: Page, predicate: string): Promise<boolean> {
   }, predicate);
 }
 
-walkthrough(
-  "the table and the script are one document, and errors offer their fix",
-  async ({ lab }) => {
-    const { page, requests } = await lab.open({
-      calm: true,
-      greeted: true,
-    });
-    await opened(page);
-    expect(requests.filter((url) => /Editor|ScriptTab/.test(url))).toEqual([]);
+test("the table and the script are one document, and errors offer their fix", async ({ lab }) => {
+  const { page, requests } = await lab.open({
+    calm: true,
+    greeted: true,
+  });
+  await opened(page);
+  expect(requests.filter((url) => /Editor|ScriptTab/.test(url))).toEqual([]);
 
-    await button(page, en("header.edit")).click();
-    await button(page, en("setup.add")).dblclick();
-    for (const [index, zxid] of ["1:9", "9", "0x100000009", "1:8", "1:x"].entries()) {
-      await page.getByLabel(`S${index + 1} ${en("setup.zxid")}`).fill(zxid);
-    }
-    await button(page, en("editor.run")).click();
-    await page.getByRole("alert").getByText(en("issue.expected-zxid")).waitFor();
-    await page.getByLabel(`S5 ${en("setup.zxid")}`).fill("1:8");
-    await page.getByLabel(`S1 ${en("setup.up")}`).click();
-    await page.getByLabel(`S2 ${en("setup.up")}`).click();
-    await page.getByText(en("stage.status.voters", { up: 3, voters: 5, quorum: 3 })).waitFor();
-    await expectAccessible(page);
+  await button(page, en("header.edit")).click();
+  await button(page, en("setup.add")).dblclick();
+  for (const [index, zxid] of ["1:9", "9", "0x100000009", "1:8", "1:x"].entries()) {
+    await page.getByLabel(`S${index + 1} ${en("setup.zxid")}`).fill(zxid);
+  }
+  await button(page, en("editor.run")).click();
+  await page.getByRole("alert").getByText(en("issue.expected-zxid")).waitFor();
+  await page.getByLabel(`S5 ${en("setup.zxid")}`).fill("1:8");
+  await page.getByLabel(`S1 ${en("setup.up")}`).click();
+  await page.getByLabel(`S2 ${en("setup.up")}`).click();
+  await page.getByText(en("stage.status.voters", { up: 3, voters: 5, quorum: 3 })).waitFor();
+  await expectAccessible(page);
 
-    await page.getByRole("tab", { name: en("editor.script") }).click();
-    const script = page.getByRole("textbox", { name: en("editor.script") });
-    await script.getByText("given log 1..3: 1:1..1:9").waitFor();
-    await script.press("Control+End");
-    await page.keyboard.insertText("# My comment\nwait 8s\ncrush 4");
-    await script.getByText(en.like("issue.short-wait")).waitFor();
-    await button(page, en("fix.replace")).last().click();
-    await script.getByText(en.like("issue.unknown-word")).waitFor({ state: "detached" });
-    await picture(page, "editor-script");
-    await expectAccessible(page);
-    for (const key of ["Control+End", "ArrowUp", "ArrowUp"]) await script.press(key);
-    await script.press("Alt+Enter");
-    await script.getByText(en.like("issue.short-wait")).waitFor({ state: "detached" });
-    await button(page, en("editor.run")).click();
-    expect(await runAndCheck(page, "count(Established server=3) == 1 and not up(4)")).toBe(true);
+  await page.getByRole("tab", { name: en("editor.script") }).click();
+  const script = page.getByRole("textbox", { name: en("editor.script") });
+  await script.getByText("given log 1..3: 1:1..1:9").waitFor();
+  await script.press("Control+End");
+  await page.keyboard.insertText("# My comment\nwait 8s\ncrush 4");
+  await script.getByText(en.like("issue.short-wait")).waitFor();
+  await button(page, en("fix.replace")).last().click();
+  await script.getByText(en.like("issue.unknown-word")).waitFor({ state: "detached" });
+  await picture(page, "editor-script");
+  await expectAccessible(page);
+  for (const key of ["Control+End", "ArrowUp", "ArrowUp"]) await script.press(key);
+  await script.press("Alt+Enter");
+  await script.getByText(en.like("issue.short-wait")).waitFor({ state: "detached" });
+  await button(page, en("editor.run")).click();
+  expect(await runAndCheck(page, "count(Established server=3) == 1 and not up(4)")).toBe(true);
 
-    await button(page, en("header.edit")).click();
-    await button(page, en("setup.skip")).click();
-    await page.getByRole("tab", { name: en("editor.script") }).click();
-    await script.getByText("# My comment").waitFor();
-    await script.getByText("# crash 4").waitFor();
-  },
-);
+  await button(page, en("header.edit")).click();
+  await button(page, en("setup.skip")).click();
+  await page.getByRole("tab", { name: en("editor.script") }).click();
+  await script.getByText("# My comment").waitFor();
+  await script.getByText("# crash 4").waitFor();
+});
 
-walkthrough("the form takes diverged logs and the state of acceptors", async ({ lab }) => {
+test("the form takes diverged logs and the state of acceptors", async ({ lab }) => {
   const { page } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   await button(page, en("header.edit")).click();
@@ -175,29 +172,28 @@ test("highlighting follows a change above the visible lines", async ({ lab }) =>
   expect(await lastKeyword.allTextContents()).toEqual(["heal"]);
 });
 
-walkthrough(
-  "a zoo.cfg and sites set up an established ensemble on a phone, in Chinese",
-  async ({ lab }) => {
-    const reader = {
-      calm: true,
-      greeted: true,
-      language: "zh-CN",
-      size: SIZES.phone,
-    } as const;
-    const { page } = await lab.open(reader);
-    await opened(page);
-    await button(page, zh("header.edit")).click();
-    await page
-      .getByLabel(zh("zooCfg.title"))
-      .fill("tickTime=500\ndataDir=/d\nserver.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2:observer");
-    await page.getByLabel(zh("setup.established")).first().click();
-    await page.getByText(zh("zooCfg.ignored", { keys: "dataDir" })).waitFor();
-    await page.getByLabel(`S1 ${zh("setup.site")}`).selectOption("dc1");
-    await page.getByLabel(`S2 ${zh("setup.site")}`).selectOption("dc2");
-    await page.getByRole("textbox", { name: "dc1 – dc2" }).fill("30");
-    expect(await sideways(page, "textarea")).toEqual([]);
-    await button(page, zh("editor.run")).click();
-    await waitFor(page, () => window.zablab.lab.source?.includes("given latency dc1 dc2 30ms"));
-    expect(await runAndCheck(page, "leads(2) and role(3) == OBSERVING")).toBe(true);
-  },
-);
+test("a zoo.cfg and sites set up an established ensemble on a phone, in Chinese", async ({
+  lab,
+}) => {
+  const reader = {
+    calm: true,
+    greeted: true,
+    language: "zh-CN",
+    size: SIZES.phone,
+  } as const;
+  const { page } = await lab.open(reader);
+  await opened(page);
+  await button(page, zh("header.edit")).click();
+  await page
+    .getByLabel(zh("zooCfg.title"))
+    .fill("tickTime=500\ndataDir=/d\nserver.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2:observer");
+  await page.getByLabel(zh("setup.established")).first().click();
+  await page.getByText(zh("zooCfg.ignored", { keys: "dataDir" })).waitFor();
+  await page.getByLabel(`S1 ${zh("setup.site")}`).selectOption("dc1");
+  await page.getByLabel(`S2 ${zh("setup.site")}`).selectOption("dc2");
+  await page.getByRole("textbox", { name: "dc1 – dc2" }).fill("30");
+  expect(await sideways(page, "textarea")).toEqual([]);
+  await button(page, zh("editor.run")).click();
+  await waitFor(page, () => window.zablab.lab.source?.includes("given latency dc1 dc2 30ms"));
+  expect(await runAndCheck(page, "leads(2) and role(3) == OBSERVING")).toBe(true);
+});

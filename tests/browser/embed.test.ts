@@ -5,7 +5,7 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, expect } from "vitest";
 
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { axeFindings, DIST, type Lab, serveLab, type Visit } from "./harness";
 import { opened, state } from "./reader";
 import { type FileServer, serve } from "./server";
@@ -79,7 +79,7 @@ test("the embed code shows the shared step, lets the page scroll, and ignores ot
   expect(await page.evaluate(() => received)).toEqual([]);
 });
 
-walkthrough("the released commands and messages work in the embed of a story", async () => {
+test("the released commands and messages work in the embed of a story", async () => {
   const address = `${host.url}?embed&autoplay=0&origin=${site.url}#/scenario/split-brain/two-leaders`;
   const { page } = await slides(`<iframe src="${address}" width="800" height="760"></iframe>`);
   const frame = page.frameLocator("iframe");
@@ -106,75 +106,72 @@ walkthrough("the released commands and messages work in the embed of a story", a
   await receives({ is: "ready", position: 40 });
 });
 
-walkthrough(
-  "an embed loads when it becomes visible, and exchanges messages with the given origin",
-  async () => {
-    const address = `${host.url}?embed=1&lesson=leader-election&step=3&theme=dark&origin=${site.url}`;
-    const { page, requests } = await slides(
-      `<iframe src="${address}" width="800" height="450" style="margin-top: 200vh"></iframe>`,
-    );
-    const frame = page.frameLocator("iframe");
-    const receives = (notification: object) =>
-      expect
-        .poll(() => page.evaluate(() => received))
-        .toContainEqual(expect.objectContaining({ zablab: 1, ...notification }));
-    await frame.locator(".embed > button").waitFor({ state: "attached" });
-    expect(requests.filter((url) => /worker|\.wasm/.test(url))).toEqual([]);
-    await page.locator("iframe").scrollIntoViewIfNeeded();
-    await receives({ is: "ready", bugs: [] });
-    await receives({ is: "step", lesson: "leader-election", step: 3, steps: 9 });
-    expect(await frame.locator("html").getAttribute("data-theme")).toBe("dark");
-    await frame.locator("[data-answer=follows]").click();
-    await receives({ is: "answered", question: "two-votes", said: "follows", answer: "wins" });
-    await send(page, { do: "goto", step: 10 });
-    await receives({
-      is: "error",
-      message: en("embed.noSection", { step: 10, total: 9 }),
-    });
-    await send(page, { zablab: 2, do: "play" });
-    await receives({ is: "error", message: "unsupported version 2, expected 1" });
+test("an embed loads when it becomes visible, and exchanges messages with the given origin", async () => {
+  const address = `${host.url}?embed=1&lesson=leader-election&step=3&theme=dark&origin=${site.url}`;
+  const { page, requests } = await slides(
+    `<iframe src="${address}" width="800" height="450" style="margin-top: 200vh"></iframe>`,
+  );
+  const frame = page.frameLocator("iframe");
+  const receives = (notification: object) =>
+    expect
+      .poll(() => page.evaluate(() => received))
+      .toContainEqual(expect.objectContaining({ zablab: 1, ...notification }));
+  await frame.locator(".embed > button").waitFor({ state: "attached" });
+  expect(requests.filter((url) => /worker|\.wasm/.test(url))).toEqual([]);
+  await page.locator("iframe").scrollIntoViewIfNeeded();
+  await receives({ is: "ready", bugs: [] });
+  await receives({ is: "step", lesson: "leader-election", step: 3, steps: 9 });
+  expect(await frame.locator("html").getAttribute("data-theme")).toBe("dark");
+  await frame.locator("[data-answer=follows]").click();
+  await receives({ is: "answered", question: "two-votes", said: "follows", answer: "wins" });
+  await send(page, { do: "goto", step: 10 });
+  await receives({
+    is: "error",
+    message: en("embed.noSection", { step: 10, total: 9 }),
+  });
+  await send(page, { zablab: 2, do: "play" });
+  await receives({ is: "error", message: "unsupported version 2, expected 1" });
 
-    await send(page, { do: "goto", to: "#/bug/M02" });
-    await send(page, { do: "step", by: 30 });
-    await receives({ is: "ready", bugs: ["M02"] });
-    await receives({
-      is: "event",
-      broken: expect.arrayContaining(["L2"]) as string[],
-    });
-    await send(page, { do: "seek", position: 3 });
-    await expect
-      .poll(() => page.evaluate(() => received.at(-1)))
-      .toMatchObject({ is: "event", position: 3, broken: [] });
-    for (const [what, name] of [
-      ["play", en("timeline.pause")],
-      ["pause", en("timeline.play")],
-    ] as const) {
-      await send(page, { do: what });
-      await frame.getByRole("button", { name, exact: true }).waitFor();
-    }
-    for (const [view, name] of [
-      ["data", en("data.title")],
-      ["diagram", en("diagram.title")],
-    ] as const) {
-      await send(page, { do: "setView", view });
-      await frame.getByRole("region", { name }).waitFor();
-    }
-    await send(page, { do: "setTheme", theme: "light" });
-    await send(page, { do: "setLang", lang: "zh-CN" });
+  await send(page, { do: "goto", to: "#/bug/M02" });
+  await send(page, { do: "step", by: 30 });
+  await receives({ is: "ready", bugs: ["M02"] });
+  await receives({
+    is: "event",
+    broken: expect.arrayContaining(["L2"]) as string[],
+  });
+  await send(page, { do: "seek", position: 3 });
+  await expect
+    .poll(() => page.evaluate(() => received.at(-1)))
+    .toMatchObject({ is: "event", position: 3, broken: [] });
+  for (const [what, name] of [
+    ["play", en("timeline.pause")],
+    ["pause", en("timeline.play")],
+  ] as const) {
+    await send(page, { do: what });
+    await frame.getByRole("button", { name, exact: true }).waitFor();
+  }
+  for (const [view, name] of [
+    ["data", en("data.title")],
+    ["diagram", en("diagram.title")],
+  ] as const) {
+    await send(page, { do: "setView", view });
+    await frame.getByRole("region", { name }).waitFor();
+  }
+  await send(page, { do: "setTheme", theme: "light" });
+  await send(page, { do: "setLang", lang: "zh-CN" });
+  await frame
+    .locator("html[data-theme=light]")
+    .getByRole("region", { name: zh("diagram.title") })
+    .waitFor();
+  // Neither is saved as the user's setting.
+  expect(
     await frame
-      .locator("html[data-theme=light]")
-      .getByRole("region", { name: zh("diagram.title") })
-      .waitFor();
-    // Neither is saved as the user's setting.
-    expect(
-      await frame
-        .locator("main")
-        .evaluate(() =>
-          Object.keys(localStorage).filter(
-            (key) =>
-              !["zablab.place", "zablab.steps", "zablab.results", "zablab.outcomes"].includes(key),
-          ),
+      .locator("main")
+      .evaluate(() =>
+        Object.keys(localStorage).filter(
+          (key) =>
+            !["zablab.place", "zablab.steps", "zablab.results", "zablab.outcomes"].includes(key),
         ),
-    ).toEqual([]);
-  },
-);
+      ),
+  ).toEqual([]);
+});

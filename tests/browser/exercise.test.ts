@@ -1,7 +1,7 @@
 // A lecturer shares an exercise, and a student answers it in the lab and in an embed.
 import { expect } from "vitest";
 
-import { walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { expectAccessible, picture, SIZES, waitFor } from "./harness";
 import { opened } from "./reader";
 import { en, inOrder, zh } from "./wording";
@@ -11,7 +11,7 @@ const WRONG_ANSWER = inOrder(
   en("exercise.guess", { guess: "S1" }),
 );
 
-walkthrough("an exercise hides its outcome until the student answers", async ({ lab }) => {
+test("an exercise hides its outcome until the student answers", async ({ lab }) => {
   const author = await lab.open({ calm: true, greeted: true });
   await opened(author.page);
   await author.page.evaluate(async () => {

@@ -3,67 +3,66 @@ import { readFileSync } from "node:fs";
 
 import { expect } from "vitest";
 
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { waitFor } from "./harness";
 import { chooseScenario, download, drop, opened, state } from "./reader";
 import { en, inOrder } from "./wording";
 
 const WARNING = en.like("bugs.warning", { bugs: "M02" });
 
-walkthrough(
-  "a known bug is marked on every export, and its run comes back from a link or a file",
-  async ({ lab }) => {
-    const { page, close } = await lab.open({ calm: true, greeted: true, theme: "dark" });
-    await chooseScenario(page, en("scenario.bugs"));
-    await page.locator("[type=search]:not(header *)").fill("3911");
-    await page.getByRole("link", { name: en("bugs.watch") }).click();
-    const warning = page.getByRole("note", { name: en("bugs.mode") });
-    await warning.getByText(en("bug.M02")).waitFor();
-    await opened(page);
-    await page.evaluate(async () => {
-      const { lab } = window.zablab;
-      while (lab.picture?.broken.length === 0) await lab.player.stepForward();
-    });
-    const { position } = await state(page);
+test("a known bug is marked on every export, and its run comes back from a link or a file", async ({
+  lab,
+}) => {
+  const { page, close } = await lab.open({ calm: true, greeted: true, theme: "dark" });
+  await chooseScenario(page, en("scenario.bugs"));
+  await page.locator("[type=search]:not(header *)").fill("3911");
+  await page.getByRole("link", { name: en("bugs.watch") }).click();
+  const warning = page.getByRole("note", { name: en("bugs.mode") });
+  await warning.getByText(en("bug.M02")).waitFor();
+  await opened(page);
+  await page.evaluate(async () => {
+    const { lab } = window.zablab;
+    while (lab.picture?.broken.length === 0) await lab.player.stepForward();
+  });
+  const { position } = await state(page);
 
-    await page.getByRole("button", { name: en("header.share") }).click();
-    const run = await download(page, en("share.run"));
-    expect(run.toString("latin1", 0, 4)).toBe("ZLAB");
-    const svg = (await download(page, en("share.svg"))).toString();
-    expect(svg).toMatch(WARNING);
-    expect(svg).not.toMatch(/var\(|color-mix|class=|data-|<foreignObject/);
-    expect((await download(page, en("share.transcript"))).toString()).toMatch(WARNING);
-    expect((await download(page, en("share.script"))).toString()).toContain("given bug M02");
-    await page
-      .getByRole("dialog")
-      .getByRole("button", { name: en("view.diagram") })
-      .click();
-    expect(await page.getByLabel(en("share.embed")).inputValue()).toContain("view=diagram");
-    expect((await download(page, en("share.png"))).toString("latin1", 1, 4)).toBe("PNG");
+  await page.getByRole("button", { name: en("header.share") }).click();
+  const run = await download(page, en("share.run"));
+  expect(run.toString("latin1", 0, 4)).toBe("ZLAB");
+  const svg = (await download(page, en("share.svg"))).toString();
+  expect(svg).toMatch(WARNING);
+  expect(svg).not.toMatch(/var\(|color-mix|class=|data-|<foreignObject/);
+  expect((await download(page, en("share.transcript"))).toString()).toMatch(WARNING);
+  expect((await download(page, en("share.script"))).toString()).toContain("given bug M02");
+  await page
+    .getByRole("dialog")
+    .getByRole("button", { name: en("view.diagram") })
+    .click();
+  expect(await page.getByLabel(en("share.embed")).inputValue()).toContain("view=diagram");
+  expect((await download(page, en("share.png"))).toString("latin1", 1, 4)).toBe("PNG");
 
-    // A link to a violation opens the diagram. Mail programs may append punctuation.
-    await page.goto(`${await page.getByLabel(en("share.link")).inputValue()}).`);
-    await page.getByRole("tabpanel", { name: en("view.diagram") }).waitFor();
-    await warning.getByRole("button").click();
-    await page.getByRole("group", { name: en("diagram.twin.correct") }).waitFor();
+  // A link to a violation opens the diagram. Mail programs may append punctuation.
+  await page.goto(`${await page.getByLabel(en("share.link")).inputValue()}).`);
+  await page.getByRole("tabpanel", { name: en("view.diagram") }).waitFor();
+  await warning.getByRole("button").click();
+  await page.getByRole("group", { name: en("diagram.twin.correct") }).waitFor();
 
-    await drop(page, "notes.txt", "Buy milk.");
-    await page.getByRole("alert").getByText("notes.txt").waitFor();
-    expect((await state(page)).position).toBe(position);
-    await drop(page, "five.txt", "zablab script 2\ngiven servers 5\nstart 1..4\n");
-    await waitFor(page, () => window.zablab.lab.picture?.servers.length === 5);
-    await warning.waitFor({ state: "detached" });
+  await drop(page, "notes.txt", "Buy milk.");
+  await page.getByRole("alert").getByText("notes.txt").waitFor();
+  expect((await state(page)).position).toBe(position);
+  await drop(page, "five.txt", "zablab script 2\ngiven servers 5\nstart 1..4\n");
+  await waitFor(page, () => window.zablab.lab.picture?.servers.length === 5);
+  await warning.waitFor({ state: "detached" });
 
-    await chooseScenario(page, en("scenario.open"));
-    const input = page.locator("input[type=file]");
-    await input.setInputFiles({ name: "half.zlab", mimeType: "", buffer: run.subarray(0, 40) });
-    await page.getByRole("dialog").getByText("half.zlab").waitFor();
-    await input.setInputFiles({ name: "run.zlab", mimeType: "", buffer: run });
-    await page.getByRole("dialog").waitFor({ state: "detached" });
-    expect((await state(page)).position).toBe(position);
-    await close();
-  },
-);
+  await chooseScenario(page, en("scenario.open"));
+  const input = page.locator("input[type=file]");
+  await input.setInputFiles({ name: "half.zlab", mimeType: "", buffer: run.subarray(0, 40) });
+  await page.getByRole("dialog").getByText("half.zlab").waitFor();
+  await input.setInputFiles({ name: "run.zlab", mimeType: "", buffer: run });
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  expect((await state(page)).position).toBe(position);
+  await close();
+});
 
 test("a script that is not Unicode opens in the encoding that the user chooses", async ({
   lab,

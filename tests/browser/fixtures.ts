@@ -2,7 +2,6 @@
 import type { Browser } from "playwright-core";
 import { test as base } from "vitest";
 
-import { inTurn } from "../../www/tests/support/part";
 import { type Lab, serveLab, startBrowser } from "./harness";
 
 export const test = base
@@ -18,16 +17,3 @@ export const test = base
     onCleanup(lab.close);
     return lab;
   });
-
-type Fixtures = { browser: Browser; lab: Lab };
-
-/** CI runs one of this many walkthroughs. */
-export const WALKTHROUGH_STRIDE = 4;
-
-/**
- * Defines a test that follows the main path of one feature. The walkthroughs are one sweep over the
- * features. A check for a specific fault belongs in a `test`, which always runs.
- */
-export function walkthrough(name: string, run: (fixtures: Fixtures) => Promise<void>): void {
-  test(name, inTurn(name, WALKTHROUGH_STRIDE), run);
-}

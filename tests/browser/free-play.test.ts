@@ -7,7 +7,7 @@ import { thinned } from "../../www/tests/support/part";
 import { centerOf, serverWidthMin } from "./boxes";
 import { fastForward, runFor } from "./clock";
 import { acting, lastStep } from "./core";
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { expectAccessible, framesAskedIn, SIZES } from "./harness";
 import { button, chooseScenario, opened, skim, state, until } from "./reader";
 import { en, inOrder } from "./wording";
@@ -55,41 +55,38 @@ test("after an election, its line gives the reason, and a click replays it", asy
   expect(await why.count()).toBe(1);
 });
 
-walkthrough(
-  "free play opens calm, suggests what to try, and rests after each action",
-  async ({ lab }) => {
-    const { page } = await lab.open({ route: "#/lab", size: { width: 1366, height: 768 } });
-    await page.getByText(en.like("suggestion.write")).waitFor();
-    await page.locator("[data-row]").first().waitFor();
-    await button(page, en("door.write", { color: en("door.color.pink") })).waitFor();
-    const start = await state(page);
-    expect(start.servers.map((server) => server?.phase)).toEqual(Array(3).fill("Broadcast"));
-    await expect.poll(() => framesAskedIn(page, 200)).toBe(0);
-    const controls = page.locator("button, a[href], input, [role=slider], [role=separator]");
-    expect(await controls.filter({ visible: true }).count()).toBeLessThanOrEqual(CONTROLS_MAX);
-    await expectAccessible(page);
+test("free play opens calm, suggests what to try, and rests after each action", async ({ lab }) => {
+  const { page } = await lab.open({ route: "#/lab", size: { width: 1366, height: 768 } });
+  await page.getByText(en.like("suggestion.write")).waitFor();
+  await page.locator("[data-row]").first().waitFor();
+  await button(page, en("door.write", { color: en("door.color.pink") })).waitFor();
+  const start = await state(page);
+  expect(start.servers.map((server) => server?.phase)).toEqual(Array(3).fill("Broadcast"));
+  await expect.poll(() => framesAskedIn(page, 200)).toBe(0);
+  const controls = page.locator("button, a[href], input, [role=slider], [role=separator]");
+  expect(await controls.filter({ visible: true }).count()).toBeLessThanOrEqual(CONTROLS_MAX);
+  await expectAccessible(page);
 
-    await skim(page);
-    await button(page, en("door.write", { color: en("door.color.pink") })).click();
-    await until(page, "the write has its reply", ({ results }) => results.includes("set OK"));
-    await fastForward(page, () => window.zablab.lab.resting);
-    await page.getByText(en("suggestion.crash")).waitFor();
+  await skim(page);
+  await button(page, en("door.write", { color: en("door.color.pink") })).click();
+  await until(page, "the write has its reply", ({ results }) => results.includes("set OK"));
+  await fastForward(page, () => window.zablab.lab.resting);
+  await page.getByText(en("suggestion.crash")).waitFor();
 
-    await page.locator("[data-host=s3]").click();
-    await button(page, en("action.crash")).click();
-    await fastForward(
-      page,
-      () => window.zablab.lab.resting && !window.zablab.lab.picture?.servers[2]?.up,
-    );
-    await runFor(page, 1000);
-    const end = await state(page);
-    expect(end.servers.map((server) => server?.role)).toEqual(["Following", "Leading", undefined]);
-    expect(end.at_us - start.at_us).toBeLessThan(10e6);
+  await page.locator("[data-host=s3]").click();
+  await button(page, en("action.crash")).click();
+  await fastForward(
+    page,
+    () => window.zablab.lab.resting && !window.zablab.lab.picture?.servers[2]?.up,
+  );
+  await runFor(page, 1000);
+  const end = await state(page);
+  expect(end.servers.map((server) => server?.role)).toEqual(["Following", "Leading", undefined]);
+  expect(end.at_us - start.at_us).toBeLessThan(10e6);
 
-    await chooseScenario(page, en("example.election"));
-    await page.locator("[data-pane=tally], [data-pane=comparison]").waitFor();
-  },
-);
+  await chooseScenario(page, en("example.election"));
+  await page.locator("[data-pane=tally], [data-pane=comparison]").waitFor();
+});
 
 test.for(thinned(["desktop", "phone"] as const, 2))(
   "on a %s, hosts are added on the stage, and each has its actions within reach",

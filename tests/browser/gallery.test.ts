@@ -4,7 +4,7 @@ import { readdirSync } from "node:fs";
 import { expect } from "vitest";
 
 import { STORIES } from "../../www/src/course/stories/stories";
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { expectAccessible, sideways, SIZES } from "./harness";
 import { en } from "./wording";
 
@@ -29,7 +29,7 @@ test("each story has a picture, without the simulator or the scenarios' texts", 
   await cards.filter({ hasText: "5台服务器选举" }).waitFor();
 });
 
-walkthrough("on a phone, a story is two clicks from the front door", async ({ lab }) => {
+test("on a phone, a story is two clicks from the front door", async ({ lab }) => {
   const { page } = await lab.open({ calm: true, size: SIZES.phone });
   await page.getByRole("link", { name: en("header.scenarios") }).click();
   const card = page.getByRole("link", { name: /^Split brain/ });

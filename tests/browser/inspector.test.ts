@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import {
   expectAccessible,
   type Lab,
@@ -71,47 +71,46 @@ async function expectUsable(page: Page, name: string): Promise<void> {
   await expectAccessible(page, { within: "aside" });
 }
 
-walkthrough(
-  "a violation names the guilty message, shows it in the diagram, and can be linked to",
-  async ({ lab }) => {
-    const { page, close } = await visit(lab);
-    await play(
-      page,
-      await lesson("scenarios/recovery/bug-newleader-ack-before-fsync"),
-      '"invariant":"L2"',
-    );
-    const { position } = await state(page);
-    await page.getByRole("tab", { name: `${en("inspector.tab.checks")} 1` }).click();
-    await panelOf(page)
-      .getByRole("button", { name: `${en("checks.witness.early")} ACK 2:0 S1 → S3` })
-      .click();
-    await page.getByRole("tab", { name: en("view.diagram"), selected: true }).waitFor();
-    await shows(page, `${en("inspector.entry.memory")} (S1)`);
-    expect(await selectedKind(page)).toBe("ACK");
-    expect(await panelOf(page).locator("[data-invariant=L2]").getAttribute("data-state")).toBe(
-      "violated",
-    );
-    await expectAccessible(page, { within: ".narration" });
-    await expectUsable(page, "checks");
+test("a violation names the guilty message, shows it in the diagram, and can be linked to", async ({
+  lab,
+}) => {
+  const { page, close } = await visit(lab);
+  await play(
+    page,
+    await lesson("scenarios/recovery/bug-newleader-ack-before-fsync"),
+    '"invariant":"L2"',
+  );
+  const { position } = await state(page);
+  await page.getByRole("tab", { name: `${en("inspector.tab.checks")} 1` }).click();
+  await panelOf(page)
+    .getByRole("button", { name: `${en("checks.witness.early")} ACK 2:0 S1 → S3` })
+    .click();
+  await page.getByRole("tab", { name: en("view.diagram"), selected: true }).waitFor();
+  await shows(page, `${en("inspector.entry.memory")} (S1)`);
+  expect(await selectedKind(page)).toBe("ACK");
+  expect(await panelOf(page).locator("[data-invariant=L2]").getAttribute("data-state")).toBe(
+    "violated",
+  );
+  await expectAccessible(page, { within: ".narration" });
+  await expectUsable(page, "checks");
 
-    await panelOf(page).locator("[data-witness=asked]").click();
-    await shows(page, en("checks.later", { id: "L2" }));
-    await shows(page, en.like("checks.hold", { count: /\d+/ }));
-    expect(await selectedKind(page)).toBe("NEWLEADER");
+  await panelOf(page).locator("[data-witness=asked]").click();
+  await shows(page, en("checks.later", { id: "L2" }));
+  await shows(page, en.like("checks.hold", { count: /\d+/ }));
+  expect(await selectedKind(page)).toBe("NEWLEADER");
 
-    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-    await panelOf(page)
-      .getByRole("button", { name: en("checks.copy") })
-      .click();
-    await shows(page, en("checks.copied"));
-    const route = new URL(await page.evaluate(() => navigator.clipboard.readText())).hash;
-    await close();
-    const other = await visit(lab, { route });
-    await other.page.locator("[data-ending=write-at-risk]").waitFor();
-    expect((await state(other.page)).position).toBe(position);
-    await other.close();
-  },
-);
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await panelOf(page)
+    .getByRole("button", { name: en("checks.copy") })
+    .click();
+  await shows(page, en("checks.copied"));
+  const route = new URL(await page.evaluate(() => navigator.clipboard.readText())).hash;
+  await close();
+  const other = await visit(lab, { route });
+  await other.page.locator("[data-ending=write-at-risk]").waitFor();
+  expect((await state(other.page)).position).toBe(position);
+  await other.close();
+});
 
 test("the keyboard reaches events, messages and log entries", async ({ lab }) => {
   const { page, close } = await visit(lab);
@@ -181,75 +180,71 @@ test("the keyboard reaches events, messages and log entries", async ({ lab }) =>
   await close();
 });
 
-walkthrough(
-  "details mark the beliefs of an expired client and a deposed leader",
-  async ({ lab }) => {
-    const { page, close } = await visit(lab);
-    const panel = panelOf(page);
-    const script = await read("www/tests/fixtures/sessions.txt");
-    await play(page, script.replace("ann: crash", "ann: pause"), '"step":"[^"]*pause');
-    await openTab(page, en("inspector.tab.details"));
-    const session = panel.locator("[data-session=c1]");
-    await session
-      .getByText(en.like("inspector.session.deadline", { server: "S3", time: /\d.*/ }))
-      .waitFor();
-    await stepTo(page, '"expired_unaware":true');
-    expect(await session.textContent()).toMatch(
-      inOrder(
-        en("inspector.session.actual"),
-        en("inspector.session.expired"),
-        en("inspector.client.connected", { server: "S3" }),
-        en("inspector.session.unaware"),
-      ),
-    );
-    await stepTo(page, '"kind":"NodeDeleted"');
-    await page.evaluate(() => window.zablab.lab.player.stepForward());
-    await shows(page, en.like("inspector.watches.notified", { count: 2 }));
-    await session.getByRole("button", { name: "ANN" }).click();
-    await shows(page, en.like("inspector.client.expiredAt", { time: /\d.*/ }));
+test("details mark the beliefs of an expired client and a deposed leader", async ({ lab }) => {
+  const { page, close } = await visit(lab);
+  const panel = panelOf(page);
+  const script = await read("www/tests/fixtures/sessions.txt");
+  await play(page, script.replace("ann: crash", "ann: pause"), '"step":"[^"]*pause');
+  await openTab(page, en("inspector.tab.details"));
+  const session = panel.locator("[data-session=c1]");
+  await session
+    .getByText(en.like("inspector.session.deadline", { server: "S3", time: /\d.*/ }))
+    .waitFor();
+  await stepTo(page, '"expired_unaware":true');
+  expect(await session.textContent()).toMatch(
+    inOrder(
+      en("inspector.session.actual"),
+      en("inspector.session.expired"),
+      en("inspector.client.connected", { server: "S3" }),
+      en("inspector.session.unaware"),
+    ),
+  );
+  await stepTo(page, '"kind":"NodeDeleted"');
+  await page.evaluate(() => window.zablab.lab.player.stepForward());
+  await shows(page, en.like("inspector.watches.notified", { count: 2 }));
+  await session.getByRole("button", { name: "ANN" }).click();
+  await shows(page, en.like("inspector.client.expiredAt", { time: /\d.*/ }));
 
-    await page.locator("button[data-host=s3]").click();
-    await shows(page, en("inspector.timer.Expire"));
-    await page.evaluate(() => window.zablab.lab.edits.act("pause 3"));
-    await stepTo(page, '"deposed":');
-    await shows(page, en("stage.deposed"));
-    await shows(
-      page,
-      [
-        en("inspector.server.voter"),
-        en("inspector.role.Leading"),
-        en("inspector.server.paused"),
-      ].join(" · "),
-    );
-    await close();
-  },
-);
+  await page.locator("button[data-host=s3]").click();
+  await shows(page, en("inspector.timer.Expire"));
+  await page.evaluate(() => window.zablab.lab.edits.act("pause 3"));
+  await stepTo(page, '"deposed":');
+  await shows(page, en("stage.deposed"));
+  await shows(
+    page,
+    [
+      en("inspector.server.voter"),
+      en("inspector.role.Leading"),
+      en("inspector.server.paused"),
+    ].join(" · "),
+  );
+  await close();
+});
 
-walkthrough(
-  "every kind of details is accessible and fits a phone, in Chinese and the dark theme",
-  async ({ lab }) => {
-    const { page, close } = await visit(lab, {
-      size: SIZES.phone,
-      language: "zh-CN",
-      theme: "dark",
-    });
-    const panel = panelOf(page);
-    await play(page, await lesson("course/leader-election/script"), '"Decide"');
-    await openTab(page, zh("inspector.tab.events"));
-    await expectUsable(page, "events-phone");
-    await openTab(page, zh("inspector.tab.details"));
-    await panel.locator("[data-section=votes] li:has([data-finalize-wait]) button").first().click();
-    await shows(page, zh("inspector.votes.received"));
-    await expectUsable(page, "server-phone");
+test("every kind of details is accessible and fits a phone, in Chinese and the dark theme", async ({
+  lab,
+}) => {
+  const { page, close } = await visit(lab, {
+    size: SIZES.phone,
+    language: "zh-CN",
+    theme: "dark",
+  });
+  const panel = panelOf(page);
+  await play(page, await lesson("course/leader-election/script"), '"Decide"');
+  await openTab(page, zh("inspector.tab.events"));
+  await expectUsable(page, "events-phone");
+  await openTab(page, zh("inspector.tab.details"));
+  await panel.locator("[data-section=votes] li:has([data-finalize-wait]) button").first().click();
+  await shows(page, zh("inspector.votes.received"));
+  await expectUsable(page, "server-phone");
 
-    await play(page, await read("www/tests/fixtures/sessions.txt"), '"step":"[^"]*crash');
-    await panel.getByRole("button", { name: "BOB" }).click();
-    await shows(page, zh("inspector.client.title", { name: "BOB" }));
-    await expectUsable(page, "client-phone");
+  await play(page, await read("www/tests/fixtures/sessions.txt"), '"step":"[^"]*crash');
+  await panel.getByRole("button", { name: "BOB" }).click();
+  await shows(page, zh("inspector.client.title", { name: "BOB" }));
+  await expectUsable(page, "client-phone");
 
-    await play(page, await lesson("scenarios/paxos/paxos-competing-proposals"), '"adopted":true');
-    await shows(page, zh("inspector.ballots.adopts", { value: "v2" }));
-    await expectUsable(page, "paxos-phone");
-    await close();
-  },
-);
+  await play(page, await lesson("scenarios/paxos/paxos-competing-proposals"), '"adopted":true');
+  await shows(page, zh("inspector.ballots.adopts", { value: "v2" }));
+  await expectUsable(page, "paxos-phone");
+  await close();
+});

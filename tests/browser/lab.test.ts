@@ -4,7 +4,7 @@ import { expect } from "vitest";
 
 import { boxOf } from "./boxes";
 import { acting, holds, prepare, reach, SERVING } from "./core";
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { framesAskedIn, waitFor } from "./harness";
 import { button, chooseScenario, opened, pictureText, saved, state } from "./reader";
 import { en, inOrder, zh } from "./wording";
@@ -129,47 +129,46 @@ test("the frame has at most 29 controls, and its panels resize, fold and present
   await page.getByRole("link", { name: zh("header.course") }).waitFor();
 });
 
-walkthrough(
-  "a new run starts running, branches, and survives another run and a reload",
-  async ({ lab }) => {
-    const { page } = await lab.open({ calm: true, greeted: true, route: "#/lab/z1.nothing" });
-    await page.getByRole("alert").getByText(en("problem.link")).waitFor();
-    await opened(page);
+test("a new run starts running, branches, and survives another run and a reload", async ({
+  lab,
+}) => {
+  const { page } = await lab.open({ calm: true, greeted: true, route: "#/lab/z1.nothing" });
+  await page.getByRole("alert").getByText(en("problem.link")).waitFor();
+  await opened(page);
 
-    await chooseScenario(page, en("scenario.new"));
-    await button(page, en("setup.add")).dblclick();
-    await page.getByRole("group", { name: "S5", exact: true }).waitFor();
-    await page.getByRole("switch", { name: en("setup.established") }).click();
-    await button(page, en("editor.run")).click();
-    await waitFor(page, () => window.zablab.lab.picture?.servers.length === 5);
-    await holds(page, "leads(5) and serving(1)");
-    await opened(page);
+  await chooseScenario(page, en("scenario.new"));
+  await button(page, en("setup.add")).dblclick();
+  await page.getByRole("group", { name: "S5", exact: true }).waitFor();
+  await page.getByRole("switch", { name: en("setup.established") }).click();
+  await button(page, en("editor.run")).click();
+  await waitFor(page, () => window.zablab.lab.picture?.servers.length === 5);
+  await holds(page, "leads(5) and serving(1)");
+  await opened(page);
 
-    await page.locator("[data-host=s5]").click();
-    await acting(page, () => page.locator("[data-action=crash]").click());
-    await reach(page, "leads(4)");
-    const before = await pictureText(page);
-    await button(page, en("timeline.forward")).click();
-    await expect.poll(() => pictureText(page)).not.toBe(before);
-    await button(page, en("timeline.back")).click();
-    expect(await pictureText(page)).toBe(before);
-    await button(page, en("timeline.back")).click();
-    await acting(page, () => page.keyboard.type("1x"));
-    const branched = await state(page);
-    expect(branched).toMatchObject({ branches: 2, branch: 1 });
+  await page.locator("[data-host=s5]").click();
+  await acting(page, () => page.locator("[data-action=crash]").click());
+  await reach(page, "leads(4)");
+  const before = await pictureText(page);
+  await button(page, en("timeline.forward")).click();
+  await expect.poll(() => pictureText(page)).not.toBe(before);
+  await button(page, en("timeline.back")).click();
+  expect(await pictureText(page)).toBe(before);
+  await button(page, en("timeline.back")).click();
+  await acting(page, () => page.keyboard.type("1x"));
+  const branched = await state(page);
+  expect(branched).toMatchObject({ branches: 2, branch: 1 });
 
-    await saved(page);
-    await page.reload();
-    await opened(page);
-    expect(await state(page)).toEqual(branched);
+  await saved(page);
+  await page.reload();
+  await opened(page);
+  expect(await state(page)).toEqual(branched);
 
-    await chooseScenario(page, en("example.write"));
-    await button(page, en("scenario.label", { title: en("example.write") })).waitFor();
-    await holds(page, "serving(1)");
-    await saved(page);
-    await page.reload();
-    await opened(page);
-    await chooseScenario(page, en("scenario.previous"));
-    await expect.poll(() => state(page)).toEqual(branched);
-  },
-);
+  await chooseScenario(page, en("example.write"));
+  await button(page, en("scenario.label", { title: en("example.write") })).waitFor();
+  await holds(page, "serving(1)");
+  await saved(page);
+  await page.reload();
+  await opened(page);
+  await chooseScenario(page, en("scenario.previous"));
+  await expect.poll(() => state(page)).toEqual(branched);
+});

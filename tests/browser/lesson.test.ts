@@ -3,7 +3,7 @@ import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
 import { runUntil } from "./clock";
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { expectAccessible, sideways, SIZES } from "./harness";
 import { en, zh } from "./wording";
 
@@ -22,61 +22,60 @@ async function press(page: Page, selector: string): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
-walkthrough(
-  "the opening lesson plays without the simulator, and a lesson works by keyboard",
-  async ({ lab }) => {
-    let release = (): void => undefined;
-    const released = new Promise<void>((resolve) => (release = resolve));
-    const { page, close } = await lab.open({
-      route: "#/lesson/why-zookeeper",
-      prepare: async (page) => {
-        await page.context().route("**/*.wasm", (route) => released.then(() => route.continue()));
-      },
-    });
-    await page.locator(".lesson:not([data-seeking]) [data-host=c1]").press("Enter");
-    await press(page, "[data-skip]");
-    await page.getByText("I am the master").last().waitFor();
-    expect(await page.evaluate(() => window.zablab.lab.status)).toBe("loading");
-    release();
+test("the opening lesson plays without the simulator, and a lesson works by keyboard", async ({
+  lab,
+}) => {
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  const { page, close } = await lab.open({
+    route: "#/lesson/why-zookeeper",
+    prepare: async (page) => {
+      await page.context().route("**/*.wasm", (route) => released.then(() => route.continue()));
+    },
+  });
+  await page.locator(".lesson:not([data-seeking]) [data-host=c1]").press("Enter");
+  await press(page, "[data-skip]");
+  await page.getByText("I am the master").last().waitFor();
+  expect(await page.evaluate(() => window.zablab.lab.status)).toBe("loading");
+  release();
 
-    await page.evaluate(() => (window.location.hash = "#/lesson/leader-election/names"));
-    for (const [key, from, to] of [
-      ["n", "names", "end"],
-      ["N", "end", "names"],
-    ] as const) {
-      await page.locator(`[data-part=${from}]:not([data-seeking])`).waitFor();
-      await page.keyboard.press(key);
-      await page.locator(`[data-part=${to}]`).waitFor();
-    }
+  await page.evaluate(() => (window.location.hash = "#/lesson/leader-election/names"));
+  for (const [key, from, to] of [
+    ["n", "names", "end"],
+    ["N", "end", "names"],
+  ] as const) {
+    await page.locator(`[data-part=${from}]:not([data-seeking])`).waitFor();
+    await page.keyboard.press(key);
+    await page.locator(`[data-part=${to}]`).waitFor();
+  }
 
-    await page.evaluate(() => (window.location.hash = "#/lesson/el-1/q2"));
-    await page.locator("[data-part=latecomer]:not([data-seeking])").waitFor();
-    expect(await page.locator("[data-spoiler]:visible").count()).toBe(0);
-    await expectAccessible(page);
-    await press(page, "[data-answer=takes-over]");
-    await press(page, "[data-skip]");
-    await page.getByRole("heading", { name: "No, it follows S2", exact: true }).waitFor();
-    expect(await page.locator("h2 + [data-feedback]").innerText()).toContain(
-      en("lesson.wrong", { choice: "Yes, it has the highest id" }),
-    );
-    await page.locator("[data-scrubber]").press("Home");
-    await page.keyboard.press("ArrowRight");
-    const caption = await page.locator("[data-caption]").innerText();
-    expect(await page.locator("[data-scrubber]").getAttribute("aria-valuetext")).toBe(caption);
-    await expectAccessible(page);
-    await page.evaluate(() => window.zablab.lab.player.setSpeed(4));
-    await press(page, "[data-continue]");
-    await page.getByText("A latecomer joins the current leader").waitFor();
-    await press(page, "[data-continue]");
-    await playTo(page, "[data-mode=task]:not([data-seeking])");
-    await press(page, "[data-host=s2]");
-    await press(page, "[data-action=crash]");
-    await playTo(page, `text=${en("lesson.taskDone")}`);
-    await close();
-  },
-);
+  await page.evaluate(() => (window.location.hash = "#/lesson/el-1/q2"));
+  await page.locator("[data-part=latecomer]:not([data-seeking])").waitFor();
+  expect(await page.locator("[data-spoiler]:visible").count()).toBe(0);
+  await expectAccessible(page);
+  await press(page, "[data-answer=takes-over]");
+  await press(page, "[data-skip]");
+  await page.getByRole("heading", { name: "No, it follows S2", exact: true }).waitFor();
+  expect(await page.locator("h2 + [data-feedback]").innerText()).toContain(
+    en("lesson.wrong", { choice: "Yes, it has the highest id" }),
+  );
+  await page.locator("[data-scrubber]").press("Home");
+  await page.keyboard.press("ArrowRight");
+  const caption = await page.locator("[data-caption]").innerText();
+  expect(await page.locator("[data-scrubber]").getAttribute("aria-valuetext")).toBe(caption);
+  await expectAccessible(page);
+  await page.evaluate(() => window.zablab.lab.player.setSpeed(4));
+  await press(page, "[data-continue]");
+  await page.getByText("A latecomer joins the current leader").waitFor();
+  await press(page, "[data-continue]");
+  await playTo(page, "[data-mode=task]:not([data-seeking])");
+  await press(page, "[data-host=s2]");
+  await press(page, "[data-action=crash]");
+  await playTo(page, `text=${en("lesson.taskDone")}`);
+  await close();
+});
 
-walkthrough("on a phone, a failed attempt is explained and can be undone", async ({ lab }) => {
+test("on a phone, a failed attempt is explained and can be undone", async ({ lab }) => {
   const { page, close } = await lab.open({
     route: "#/lesson/locks/hand-over",
     size: SIZES.phone,

@@ -4,42 +4,41 @@ import { join } from "node:path";
 
 import { expect } from "vitest";
 
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { DIST, expectAccessible, sideways, SIZES } from "./harness";
 import { localFiles } from "./local-files";
 import { en, zh } from "./wording";
 
-walkthrough(
-  "the manual loads when opened, and keeps the reader's place during a detour",
-  async ({ lab }) => {
-    const { page, requests } = await lab.open({ route: "#/learn", calm: true });
-    const link = (name: string) => page.getByRole("link", { name, exact: true });
-    await page.locator("[data-continue]").waitFor();
-    expect(requests.filter((url) => /docs-|manual/i.test(url))).toEqual([]);
-    await link(en("header.manual")).click();
-    await page.locator("article [href$=client-exercises]").first().click();
-    await page
-      .getByRole("navigation", { name: en("manual.outline") })
-      .getByText("Find the cause")
-      .press("Enter");
-    const heading = page.locator("h2:focus", { hasText: "Find the cause" });
-    await heading.waitFor();
-    await link("watch the same failure in a simulation").click();
-    await page.locator(".scenario h2").waitFor();
-    await link(en("header.back.manual")).click();
-    await heading.waitFor();
-    expect(await link(en("header.back.manual")).count()).toBe(0);
+test("the manual loads when opened, and keeps the reader's place during a detour", async ({
+  lab,
+}) => {
+  const { page, requests } = await lab.open({ route: "#/learn", calm: true });
+  const link = (name: string) => page.getByRole("link", { name, exact: true });
+  await page.locator("[data-continue]").waitFor();
+  expect(requests.filter((url) => /docs-|manual/i.test(url))).toEqual([]);
+  await link(en("header.manual")).click();
+  await page.locator("article [href$=client-exercises]").first().click();
+  await page
+    .getByRole("navigation", { name: en("manual.outline") })
+    .getByText("Find the cause")
+    .press("Enter");
+  const heading = page.locator("h2:focus", { hasText: "Find the cause" });
+  await heading.waitFor();
+  await link("watch the same failure in a simulation").click();
+  await page.locator(".scenario h2").waitFor();
+  await link(en("header.back.manual")).click();
+  await heading.waitFor();
+  expect(await link(en("header.back.manual")).count()).toBe(0);
 
-    await page.locator("[rel=next]").focus();
-    const position = await page.evaluate(() => scrollY);
-    await page.keyboard.press("Enter");
-    await page.locator("h1:focus").waitFor();
-    expect(await page.evaluate(() => scrollY)).toBe(0);
-    await page.goBack();
-    await heading.waitFor();
-    expect(await page.evaluate(() => scrollY)).toBe(position);
-  },
-);
+  await page.locator("[rel=next]").focus();
+  const position = await page.evaluate(() => scrollY);
+  await page.keyboard.press("Enter");
+  await page.locator("h1:focus").waitFor();
+  expect(await page.evaluate(() => scrollY)).toBe(0);
+  await page.goBack();
+  await heading.waitFor();
+  expect(await page.evaluate(() => scrollY)).toBe(position);
+});
 
 test("on a phone in Chinese, an English anchor finds its section, and other pages say that they are in English", async ({
   lab,

@@ -5,7 +5,7 @@ import { expect } from "vitest";
 import { encodePlaylist, type Playlist } from "../../www/src/teach/playlist/playlist-format";
 import { zipOf } from "../../www/tests/support/archives";
 import released from "../released/3e6f5fc/progress.json";
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { expectAccessible, picture, SIZES } from "./harness";
 import { anyOf, en, inOrder } from "./wording";
 
@@ -159,7 +159,7 @@ test("withheld results appear only with the key, and a copied code is reported",
   await picture(page, "marking/released");
 });
 
-walkthrough("a ready homework is assigned, answered and marked at 1024 × 768", async ({ lab }) => {
+test("a ready homework is assigned, answered and marked at 1024 × 768", async ({ lab }) => {
   const { page } = await lab.open({
     hurried: true,
     calm: true,

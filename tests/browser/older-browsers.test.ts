@@ -10,7 +10,7 @@ import { missingBuiltIns } from "../../www/tests/support/missing-built-ins";
 import { thinned } from "../../www/tests/support/part";
 import { REQUIREMENT } from "../../www/tools/browsers/supported";
 import { prepare, SERVING } from "./core";
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { DIST, type Language } from "./harness";
 import { expectError } from "./page-errors";
 import { click, download, opened } from "./reader";
@@ -87,40 +87,37 @@ test("the lab works with only the built-ins of the oldest supported browsers", a
   await page.locator(".cm-tooltip-autocomplete").getByText("crash").first().waitFor();
 });
 
-walkthrough(
-  "so do a lesson, the search, a lecture, marking and the log reader",
-  async ({ lab }) => {
-    const { page } = await lab.open({
-      hurried: true,
-      route: "#/lesson/leader-election/latecomer",
-      calm: true,
-      prepare: imitateOldestBrowsers,
-    });
-    await page.locator(".lesson:not([data-seeking]) [data-answer=takes-over]").click();
-    await page.getByText(en.like("lesson.wrong")).waitFor();
+test("so do a lesson, the search, a lecture, marking and the log reader", async ({ lab }) => {
+  const { page } = await lab.open({
+    hurried: true,
+    route: "#/lesson/leader-election/latecomer",
+    calm: true,
+    prepare: imitateOldestBrowsers,
+  });
+  await page.locator(".lesson:not([data-seeking]) [data-answer=takes-over]").click();
+  await page.getByText(en.like("lesson.wrong")).waitFor();
 
-    await page.goto(`${lab.url}#/learn/search?q=选举投票比较`);
-    await page
-      .getByRole("list", { name: en("search.results") })
-      .getByRole("link")
-      .first()
-      .waitFor();
+  await page.goto(`${lab.url}#/learn/search?q=选举投票比较`);
+  await page
+    .getByRole("list", { name: en("search.results") })
+    .getByRole("link")
+    .first()
+    .waitFor();
 
-    await page.goto(`${lab.url}#/learn/teach/notes/zab`);
-    await page.locator(".sheet-steps").first().waitFor();
+  await page.goto(`${lab.url}#/learn/teach/notes/zab`);
+  await page.locator(".sheet-steps").first().waitFor();
 
-    await page.goto(`${lab.url}#/learn/mark`);
-    const zip = await zipOf({ "Eve/code.txt": "I forgot my code. ".repeat(20) });
-    const buffer = Buffer.from(await zip.arrayBuffer());
-    const file = { name: "class.zip", mimeType: "application/zip", buffer };
-    await page.locator("main input[type=file]").setInputFiles(file);
-    await page.getByRole("row", { name: inOrder("Eve", en("rows.none")) }).waitFor();
+  await page.goto(`${lab.url}#/learn/mark`);
+  const zip = await zipOf({ "Eve/code.txt": "I forgot my code. ".repeat(20) });
+  const buffer = Buffer.from(await zip.arrayBuffer());
+  const file = { name: "class.zip", mimeType: "application/zip", buffer };
+  await page.locator("main input[type=file]").setInputFiles(file);
+  await page.getByRole("row", { name: inOrder("Eve", en("rows.none")) }).waitFor();
 
-    await page.goto(`${lab.url}#/real/logs`);
-    await click(page, en("reader.example"));
-    await page.locator(".reader-incidents").waitFor();
-  },
-);
+  await page.goto(`${lab.url}#/real/logs`);
+  await click(page, en("reader.example"));
+  await page.locator(".reader-incidents").waitFor();
+});
 
 type Case = { name: string; script: string; locale: Language; query?: string; expected: Language };
 

@@ -5,7 +5,7 @@ import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
 import { addressOf } from "../../www/src/teach/playlist/playlist-format";
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { expectAccessible } from "./harness";
 import { button, drop, opened, saved } from "./reader";
 import { en } from "./wording";
@@ -41,58 +41,55 @@ async function runInEditor(page: Page, script?: string): Promise<void> {
   await button(page, en("editor.run")).click();
 }
 
-walkthrough(
-  "a pasted script plays as a story, and keeps its texts when it is shared",
-  async ({ lab }) => {
-    const { page } = await lab.open({ calm: true, greeted: true });
-    await opened(page);
-    await runInEditor(page, SCRIPT);
-    await shows(page, "A follower catches up");
+test("a pasted script plays as a story, and keeps its texts when it is shared", async ({ lab }) => {
+  const { page } = await lab.open({ calm: true, greeted: true });
+  await opened(page);
+  await runInEditor(page, SCRIPT);
+  await shows(page, "A follower catches up");
+  await shows(page, "S1 is down");
+  await button(page, en("story.next")).click();
+  await expectSecondScreen(page);
+  await page.locator("[data-host=c1]").waitFor();
+  await expectAccessible(page);
+  await saved(page);
+  await page.reload();
+  await expectSecondScreen(page);
+
+  await button(page, en("header.share")).click();
+  const field = page.getByRole("dialog").getByRole("textbox", { name: en("share.link") });
+  await expect.poll(() => field.inputValue()).toContain("#/lab/z1.");
+  const link = await field.inputValue();
+  const [file] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: en("share.run") }).click(),
+  ]);
+  for (const address of [link.replace("#", "?embed#"), link]) {
+    await page.goto("about:blank");
+    await page.goto(address);
+    await expectSecondScreen(page);
+  }
+
+  // The link has no script, so the editor writes one.
+  await button(page, en("story.lookCloser")).click();
+  await runInEditor(page);
+  await shows(page, "S1 is down");
+
+  await button(page, en("story.lookCloser")).click();
+  await page.evaluate(() => window.zablab.lab.opener.open("zablab script 2\nstart all\n"));
+  await drop(page, "run.zlab", await readFile(await file.path()));
+  await expectSecondScreen(page);
+
+  for (const source of [SCRIPT, new URL(link).hash.replace(/\?.*/, "")]) {
+    const items = [{ is: "run", title: "Mine", source }] as const;
+    await page.goto(
+      link.replace(/#.*/, addressOf({ use: "lecture", title: source.slice(0, 6), items })),
+    );
+    await button(page, en("lecture.start")).click();
     await shows(page, "S1 is down");
-    await button(page, en("story.next")).click();
+    await page.keyboard.press("PageDown");
     await expectSecondScreen(page);
-    await page.locator("[data-host=c1]").waitFor();
-    await expectAccessible(page);
-    await saved(page);
-    await page.reload();
-    await expectSecondScreen(page);
-
-    await button(page, en("header.share")).click();
-    const field = page.getByRole("dialog").getByRole("textbox", { name: en("share.link") });
-    await expect.poll(() => field.inputValue()).toContain("#/lab/z1.");
-    const link = await field.inputValue();
-    const [file] = await Promise.all([
-      page.waitForEvent("download"),
-      page.getByRole("button", { name: en("share.run") }).click(),
-    ]);
-    for (const address of [link.replace("#", "?embed#"), link]) {
-      await page.goto("about:blank");
-      await page.goto(address);
-      await expectSecondScreen(page);
-    }
-
-    // The link has no script, so the editor writes one.
-    await button(page, en("story.lookCloser")).click();
-    await runInEditor(page);
-    await shows(page, "S1 is down");
-
-    await button(page, en("story.lookCloser")).click();
-    await page.evaluate(() => window.zablab.lab.opener.open("zablab script 2\nstart all\n"));
-    await drop(page, "run.zlab", await readFile(await file.path()));
-    await expectSecondScreen(page);
-
-    for (const source of [SCRIPT, new URL(link).hash.replace(/\?.*/, "")]) {
-      const items = [{ is: "run", title: "Mine", source }] as const;
-      await page.goto(
-        link.replace(/#.*/, addressOf({ use: "lecture", title: source.slice(0, 6), items })),
-      );
-      await button(page, en("lecture.start")).click();
-      await shows(page, "S1 is down");
-      await page.keyboard.press("PageDown");
-      await expectSecondScreen(page);
-    }
-  },
-);
+  }
+});
 
 test("a story with an injected bug says so", async ({ lab }) => {
   const { page } = await lab.open({ calm: true, greeted: true });

@@ -5,7 +5,7 @@ import { expect } from "vitest";
 import { thinned } from "../../www/tests/support/part";
 import { fastForward } from "./clock";
 import { holds } from "./core";
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { expectAccessible, SIZES } from "./harness";
 import { button, opened, skim } from "./reader";
 import { en } from "./wording";
@@ -72,7 +72,7 @@ test.for(thinned(["desktop", "phone"] as const, 2))(
   },
 );
 
-walkthrough("a problem's numbers, values and acceptors go into the forms", async ({ lab }) => {
+test("a problem's numbers, values and acceptors go into the forms", async ({ lab }) => {
   const { page } = await lab.open({ calm: true, route: "#/lab" });
   await button(page, en("example.paxos")).click();
   const number = page.getByLabel(en("actions.form.proposalNumber"));

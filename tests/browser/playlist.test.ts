@@ -4,12 +4,12 @@ import { readFile } from "node:fs/promises";
 import { expect } from "vitest";
 
 import { addressOf } from "../../www/src/teach/playlist/playlist-format";
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { expectAccessible, picture } from "./harness";
 import { drop, opened } from "./reader";
 import { anyOf, en, startingWith } from "./wording";
 
-walkthrough("Page Down and Page Up present a lecture with an own example", async ({ lab }) => {
+test("Page Down and Page Up present a lecture with an own example", async ({ lab }) => {
   const { page } = await lab.open({ calm: true, route: "#/learn/teach" });
   await page.getByRole("heading", { name: en("hub.plans") }).waitFor();
   await picture(page, "playlist/hub");
@@ -80,7 +80,7 @@ walkthrough("Page Down and Page Up present a lecture with an own example", async
   expect(await walk("PageUp", 0)).toEqual(scenario.reverse());
 });
 
-walkthrough("the picker has the gallery's filters, and names an injected bug", async ({ lab }) => {
+test("the picker has the gallery's filters, and names an injected bug", async ({ lab }) => {
   const { page } = await lab.open({ calm: true, route: "#/learn/teach" });
   await page.getByRole("button", { name: en("hub.new.lecture") }).click();
   await page.getByRole("tab", { name: en("playlist.tab.scenario") }).click();
@@ -156,7 +156,7 @@ test("assigning a homework again continues it, or says that it does not", async 
   await expect.poll(link).toBe(first);
 });
 
-walkthrough("a student's first answer survives a reload, and is marked", async ({ lab }) => {
+test("a student's first answer survives a reload, and is marked", async ({ lab }) => {
   const { page } = await lab.open({ hurried: true, calm: true, route: "#/lab" });
   await page.getByRole("link", { name: en("header.course"), exact: true }).click();
   await page.getByRole("link", { name: en("header.teach"), exact: true }).click();

@@ -2,42 +2,41 @@
 import { expect } from "vitest";
 
 import { thinned } from "../../www/tests/support/part";
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { expectAccessible, LANGUAGES, sideways, SIZES } from "./harness";
 import { en, zh } from "./wording";
 
-walkthrough(
-  "a search finds a packet in flight, its scenario jumps to the result, and Back returns",
-  async ({ lab }) => {
-    const { page } = await lab.open({
-      route: "#/learn/index",
-      calm: true,
-    });
-    await page.getByRole("searchbox").fill("trunc");
-    await page.keyboard.press("Enter");
-    await page.getByRole("list", { name: en("search.results") }).waitFor();
-    await page.locator('[href$="/packet.TRUNC"]').click();
-    await page
-      .getByRole("tabpanel", { name: en("inspector.tab.details") })
-      .filter({ hasText: "TRUNC" })
-      .waitFor();
-    expect(await page.locator(".scenario h2").allTextContents()).toEqual([
-      "TRUNC",
-      expect.stringContaining("TRUNC"),
-    ]);
-    await expectAccessible(page, { within: ".scenario" });
-    expect(await page.locator("[data-moment]").count()).toBe(0);
-    await page.getByRole("button", { name: en("story.result") }).click();
-    await page.locator("[data-moment]").waitFor();
-    await page.getByRole("button", { name: en("story.restart") }).waitFor();
-    await page.locator(".scenario summary").click();
-    await page.locator('.scenario [href$="/sync-diff"]').click();
-    await page.getByRole("heading", { name: "DIFF", level: 1 }).waitFor();
-    await page.goBack();
-    await page.goBack();
-    expect(await page.getByRole("searchbox").inputValue()).toBe("trunc");
-  },
-);
+test("a search finds a packet in flight, its scenario jumps to the result, and Back returns", async ({
+  lab,
+}) => {
+  const { page } = await lab.open({
+    route: "#/learn/index",
+    calm: true,
+  });
+  await page.getByRole("searchbox").fill("trunc");
+  await page.keyboard.press("Enter");
+  await page.getByRole("list", { name: en("search.results") }).waitFor();
+  await page.locator('[href$="/packet.TRUNC"]').click();
+  await page
+    .getByRole("tabpanel", { name: en("inspector.tab.details") })
+    .filter({ hasText: "TRUNC" })
+    .waitFor();
+  expect(await page.locator(".scenario h2").allTextContents()).toEqual([
+    "TRUNC",
+    expect.stringContaining("TRUNC"),
+  ]);
+  await expectAccessible(page, { within: ".scenario" });
+  expect(await page.locator("[data-moment]").count()).toBe(0);
+  await page.getByRole("button", { name: en("story.result") }).click();
+  await page.locator("[data-moment]").waitFor();
+  await page.getByRole("button", { name: en("story.restart") }).waitFor();
+  await page.locator(".scenario summary").click();
+  await page.locator('.scenario [href$="/sync-diff"]').click();
+  await page.getByRole("heading", { name: "DIFF", level: 1 }).waitFor();
+  await page.goBack();
+  await page.goBack();
+  expect(await page.getByRole("searchbox").inputValue()).toBe("trunc");
+});
 
 test("the embed code for teachers shows the chosen step of a lesson", async ({ lab }) => {
   const { page } = await lab.open({
@@ -56,36 +55,35 @@ test("the embed code for teachers shows the chosen step of a lesson", async ({ l
   await page.locator("section.lesson", { hasText: excerpt }).waitFor();
 });
 
-walkthrough(
-  "each page fits a phone, and the search finds a term in the other language",
-  async ({ lab }) => {
-    const { page } = await lab.open({
-      route: "#/learn/index",
-      language: "zh-CN",
-      theme: "dark",
-      size: SIZES.phone,
-      calm: true,
-    });
-    for (const name of ["index", "recipes", "teach", "handout", "glossary"]) {
-      const link = page.locator(`header [href="#/learn/${name}"]`).first();
-      if (await link.isVisible()) await link.click();
-      else await page.evaluate((name) => (window.location.hash = `#/learn/${name}`), name);
-      await page
-        .locator(`[data-page=${name}] :is(.ref-row, figure, .sheet, [data-ready])`)
-        .first()
-        .waitFor();
-      expect(await sideways(page, "pre, nav"), name).toEqual([]);
-      await expectAccessible(page);
-    }
-    await page.getByRole("button", { name: zh("header.menu") }).click();
-    await page.getByRole("menuitem", { name: zh("nav.search") }).click();
-    await page.getByRole("searchbox").fill("Herd");
-    await page.locator('[href="#/learn/glossary/herd"]').waitFor();
+test("each page fits a phone, and the search finds a term in the other language", async ({
+  lab,
+}) => {
+  const { page } = await lab.open({
+    route: "#/learn/index",
+    language: "zh-CN",
+    theme: "dark",
+    size: SIZES.phone,
+    calm: true,
+  });
+  for (const name of ["index", "recipes", "teach", "handout", "glossary"]) {
+    const link = page.locator(`header [href="#/learn/${name}"]`).first();
+    if (await link.isVisible()) await link.click();
+    else await page.evaluate((name) => (window.location.hash = `#/learn/${name}`), name);
+    await page
+      .locator(`[data-page=${name}] :is(.ref-row, figure, .sheet, [data-ready])`)
+      .first()
+      .waitFor();
+    expect(await sideways(page, "pre, nav"), name).toEqual([]);
     await expectAccessible(page);
-    await page.locator('[href="#/learn/glossary/herd"]').click();
-    await page.locator(".ref-target", { hasText: "惊群" }).waitFor();
-  },
-);
+  }
+  await page.getByRole("button", { name: zh("header.menu") }).click();
+  await page.getByRole("menuitem", { name: zh("nav.search") }).click();
+  await page.getByRole("searchbox").fill("Herd");
+  await page.locator('[href="#/learn/glossary/herd"]').waitFor();
+  await expectAccessible(page);
+  await page.locator('[href="#/learn/glossary/herd"]').click();
+  await page.locator(".ref-target", { hasText: "惊群" }).waitFor();
+});
 
 test.for(thinned(LANGUAGES, 2))(
   "each handout is two pages on either paper in %s",

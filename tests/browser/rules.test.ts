@@ -3,7 +3,7 @@ import { expect } from "vitest";
 
 import { SCRIPT_HEADER } from "../../www/src/engine/model/setups/presets";
 import { thinned } from "../../www/tests/support/part";
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { expectAccessible, LANGUAGES, sideways, SIZES } from "./harness";
 import { openPanel, opened } from "./reader";
 import { en, zh } from "./wording";
@@ -53,7 +53,7 @@ test.for(thinned(LANGUAGES, 2))(
   },
 );
 
-walkthrough("a drill is completed by keyboard, and leads to another one", async ({ lab }) => {
+test("a drill is completed by keyboard, and leads to another one", async ({ lab }) => {
   const { page } = await lab.open({ route: "#/learn/drill/voter/9", calm: true });
   await page.locator("[data-choice=keep]").focus();
   expect(await page.locator("[data-line], [data-deciding]").count()).toBe(0);

@@ -7,7 +7,7 @@ import { SCRIPT_HEADER } from "../../www/src/engine/model/setups/presets";
 import { overlappingPairs } from "../../www/tests/support/overlap";
 import { boxesOf, boxOf, centerOf, isInside, overlapsAmong } from "./boxes";
 import { runFor } from "./clock";
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { expectAccessible, SIZES } from "./harness";
 import { opened, until } from "./reader";
 import { en, inOrder } from "./wording";
@@ -191,19 +191,18 @@ async function checkLegendOpensAndCloses(page: Page): Promise<void> {
 }
 
 // The checks share one page, because opening a page is slow. Each continues from the one before.
-walkthrough(
-  "mouse and keyboard select and explain, a drag partitions, and the legend opens",
-  async ({ lab }) => {
-    const { page, close } = await lab.open(FREE_PLAY);
-    await show(page, STALE_READ);
-    await checkHoverExplains(page);
-    await checkClickSelects(page);
-    await checkKeyboardSelectsAndExplains(page);
-    await checkDragPartitions(page);
-    await checkLegendOpensAndCloses(page);
-    await close();
-  },
-);
+test("mouse and keyboard select and explain, a drag partitions, and the legend opens", async ({
+  lab,
+}) => {
+  const { page, close } = await lab.open(FREE_PLAY);
+  await show(page, STALE_READ);
+  await checkHoverExplains(page);
+  await checkClickSelects(page);
+  await checkKeyboardSelectsAndExplains(page);
+  await checkDragPartitions(page);
+  await checkLegendOpensAndCloses(page);
+  await close();
+});
 
 test("a tap selects, and a long press only explains", async ({ lab }) => {
   const { page, close } = await lab.open({ ...FREE_PLAY, size: SIZES.phone });

@@ -4,7 +4,7 @@ import { expect } from "vitest";
 
 import { addressOf } from "../../www/src/teach/playlist/playlist-format";
 import { runUntil } from "./clock";
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { expectAccessible, sideways, SIZES, waitFor } from "./harness";
 import { button, saved } from "./reader";
 import { en, startingWith } from "./wording";
@@ -107,7 +107,7 @@ test("a story plays by keyboard, and continues after a look at the lab", async (
   await reached(page, "acknowledged");
 });
 
-walkthrough("an outage names its source, and ends on two runs side by side", async ({ lab }) => {
+test("an outage names its source, and ends on two runs side by side", async ({ lab }) => {
   const { page } = await lab.open({ route: "#/scenario/juliet-pause/late", calm: true });
   const notes = page.locator("[data-story-notes]");
   const source = notes.getByRole("link", { name: "HBase Reference Guide" });
@@ -186,7 +186,7 @@ test("a link shows the first screen before the simulator has loaded", async ({ l
   await reached(page, "proposed");
 });
 
-walkthrough("a story's embed code opens its screen, and plays by itself", async ({ lab }) => {
+test("a story's embed code opens its screen, and plays by itself", async ({ lab }) => {
   const { page } = await lab.open({ route: `${TOUR}/acknowledged` });
   await reached(page, "acknowledged");
   await button(page, en("header.share")).click();
@@ -205,7 +205,7 @@ walkthrough("a story's embed code opens its screen, and plays by itself", async 
   await page.locator("[data-moment]").waitFor();
 });
 
-walkthrough("a lecture and an assignment play a story in the same player", async ({ lab }) => {
+test("a lecture and an assignment play a story in the same player", async ({ lab }) => {
   const route = addressOf({ use: "lecture", title: "Partitions", items: ITEMS });
   const { page } = await lab.open({ route, calm: true });
   await button(page, en("lecture.start")).click();
@@ -236,48 +236,47 @@ walkthrough("a lecture and an assignment play a story in the same player", async
   await reached(page, "proposed");
 });
 
-walkthrough(
-  "What if? opens from a story's sweep, and has a link, an embed and a lecture",
-  async ({ lab }) => {
-    const route = "#/scenario/crash-before-proposal/try";
-    const { page } = await lab.open({ route, calm: true });
-    const sweep = page.locator("[data-sweep=done]");
-    await sweep.filter({ hasText: en("why.outcome.absent", { path: "/a" }) }).waitFor();
-    await button(page, en("story.lookCloser")).click();
-    await page.getByRole("tab", { name: en("view.diagram") }).waitFor();
-    expect(await page.getByRole("dialog").count()).toBe(0);
-    await page.goBack();
-    await sweep.waitFor();
-    await page
-      .locator("header")
-      .getByRole("button", { name: en("whatIf.title") })
-      .click();
-    await page.getByRole("dialog").getByRole("button", { name: "S2", exact: true }).click();
-    await page
-      .getByRole("dialog")
-      .getByRole("button", { name: en("header.share") })
-      .click();
+test("What if? opens from a story's sweep, and has a link, an embed and a lecture", async ({
+  lab,
+}) => {
+  const route = "#/scenario/crash-before-proposal/try";
+  const { page } = await lab.open({ route, calm: true });
+  const sweep = page.locator("[data-sweep=done]");
+  await sweep.filter({ hasText: en("why.outcome.absent", { path: "/a" }) }).waitFor();
+  await button(page, en("story.lookCloser")).click();
+  await page.getByRole("tab", { name: en("view.diagram") }).waitFor();
+  expect(await page.getByRole("dialog").count()).toBe(0);
+  await page.goBack();
+  await sweep.waitFor();
+  await page
+    .locator("header")
+    .getByRole("button", { name: en("whatIf.title") })
+    .click();
+  await page.getByRole("dialog").getByRole("button", { name: "S2", exact: true }).click();
+  await page
+    .getByRole("dialog")
+    .getByRole("button", { name: en("header.share") })
+    .click();
 
-    const dialog = page.getByRole("dialog", { name: en("header.share") });
-    const adding = (await dialog.getByRole("link").getAttribute("href")) ?? "";
-    const link = await dialog.getByRole("textbox").first().inputValue();
-    expect(adding).toContain(link.slice(link.indexOf("try=")));
-    const source = new URL(link).hash;
-    const lecture = addressOf({
-      use: "lecture",
-      title: "",
-      items: [{ is: "run", title: "", source }],
-    });
-    for (const address of [link, link.replace("#", "?embed#"), link.replace(source, lecture)]) {
-      await page.goto("about:blank");
-      await page.goto(address);
-      if (address.endsWith(lecture)) await button(page, en("lecture.start")).click();
-      await sweep
-        .locator("[data-handle]", { hasText: en("whatIf.label.crash", { server: "S2" }) })
-        .waitFor();
-    }
-  },
-);
+  const dialog = page.getByRole("dialog", { name: en("header.share") });
+  const adding = (await dialog.getByRole("link").getAttribute("href")) ?? "";
+  const link = await dialog.getByRole("textbox").first().inputValue();
+  expect(adding).toContain(link.slice(link.indexOf("try=")));
+  const source = new URL(link).hash;
+  const lecture = addressOf({
+    use: "lecture",
+    title: "",
+    items: [{ is: "run", title: "", source }],
+  });
+  for (const address of [link, link.replace("#", "?embed#"), link.replace(source, lecture)]) {
+    await page.goto("about:blank");
+    await page.goto(address);
+    if (address.endsWith(lecture)) await button(page, en("lecture.start")).click();
+    await sweep
+      .locator("[data-handle]", { hasText: en("whatIf.label.crash", { server: "S2" }) })
+      .waitFor();
+  }
+});
 
 test("a term and a zxid explain themselves by mouse and keyboard", async ({ lab }) => {
   const { page } = await lab.open({ route: `${SPLIT_BRAIN}/proposed`, calm: true });
@@ -293,7 +292,7 @@ test("a term and a zxid explain themselves by mouse and keyboard", async ({ lab 
   await page.locator("[data-moment=proposed] [data-term=quorum]:focus").waitFor();
 });
 
-walkthrough("a term explains itself by touch, also in an embed and a lecture", async ({ lab }) => {
+test("a term explains itself by touch, also in an embed and a lecture", async ({ lab }) => {
   const route = `${SPLIT_BRAIN}/partitioned`;
   const { page } = await lab.open({ route, calm: true, size: SIZES.phone });
   const link = page.url();

@@ -5,12 +5,14 @@ import { pathToFileURL } from "node:url";
 import { expect, test as base } from "vitest";
 
 import { inTurn } from "../../www/tests/support/part";
-import { WALKTHROUGH_STRIDE } from "./fixtures";
 import { DIST, SIZES } from "./harness";
 import "./reader";
 import { serve } from "./server";
 import { type Session, startWebKit } from "./webdriver";
 import { en } from "./wording";
+
+/** CI runs a test that repeats one of Chromium's for one in this many commits. */
+const STRIDE = 4;
 
 const test = base
   // eslint-disable-next-line no-empty-pattern -- Vitest reads the dependencies from this parameter.
@@ -49,7 +51,7 @@ async function crashTheLeader(page: Session): Promise<void> {
 }
 
 const LESSON = "a lesson runs from its first step to its end";
-test(LESSON, inTurn(LESSON, WALKTHROUGH_STRIDE), async ({ page, url }) => {
+test(LESSON, inTurn(LESSON, STRIDE), async ({ page, url }) => {
   await page.goto(`${url}#/lesson/leader-election`);
   const next =
     ".lesson:not([data-seeking]) :is([data-skip], [data-continue], [data-answer]:enabled)";
@@ -94,7 +96,7 @@ test("a menu fits its items, and the lab elects a new leader after a crash", asy
 });
 
 const FROM_DISK = "zablab.html runs the lab from a disk";
-test(FROM_DISK, inTurn(FROM_DISK, WALKTHROUGH_STRIDE), async ({ page }) => {
+test(FROM_DISK, inTurn(FROM_DISK, STRIDE), async ({ page }) => {
   await page.goto(`${pathToFileURL(join(DIST, "zablab.html")).href}#/lab`);
   await crashTheLeader(page);
 });

@@ -4,7 +4,7 @@ import { expect } from "vitest";
 
 import { acting, CRASHED_IN_WRITE, prepare, SERVING } from "./core";
 import { crowdSweeps } from "./crowded-sweep";
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { expectAccessible, sideways, SIZES } from "./harness";
 import { download, opened } from "./reader";
 import { anyOf, en, inOrder, startingWith, zh } from "./wording";
@@ -34,46 +34,45 @@ async function openByKeyboard(page: Page, name: string): Promise<void> {
   await sweepDone(page);
 }
 
-walkthrough(
-  "a fault is dragged from the timeline through three bands, and one run is watched",
-  async ({ lab }) => {
-    const { page, close } = await lab.open({ calm: true, greeted: true });
-    await opened(page);
-    await prepare(page, ...CRASHED_IN_WRITE);
-    const before = await stateOf(page);
+test("a fault is dragged from the timeline through three bands, and one run is watched", async ({
+  lab,
+}) => {
+  const { page, close } = await lab.open({ calm: true, greeted: true });
+  await opened(page);
+  await prepare(page, ...CRASHED_IN_WRITE);
+  const before = await stateOf(page);
 
-    await page
-      .locator("[data-fault-at]", { hasText: en.like("timeline.action.crash", { target: "S3" }) })
-      .hover();
-    await page.mouse.down();
-    await page.mouse.move(200, 800);
-    await sweepDone(page);
-    expect(await page.locator("[data-tone]").count()).toBe(3);
-    await page.mouse.move(100, 800);
-    await captionSays(page, inOrder(ABSENT, "CONNECTIONLOSS"));
-    await page.mouse.move(1300, 800);
-    await page.mouse.up();
-    await page.mouse.move(100, 800);
-    await captionSays(page, inOrder(EXISTS, "OK"));
-    await expectAccessible(page, { within: "dialog" });
+  await page
+    .locator("[data-fault-at]", { hasText: en.like("timeline.action.crash", { target: "S3" }) })
+    .hover();
+  await page.mouse.down();
+  await page.mouse.move(200, 800);
+  await sweepDone(page);
+  expect(await page.locator("[data-tone]").count()).toBe(3);
+  await page.mouse.move(100, 800);
+  await captionSays(page, inOrder(ABSENT, "CONNECTIONLOSS"));
+  await page.mouse.move(1300, 800);
+  await page.mouse.up();
+  await page.mouse.move(100, 800);
+  await captionSays(page, inOrder(EXISTS, "OK"));
+  await expectAccessible(page, { within: "dialog" });
 
-    await page.keyboard.press("Escape");
-    expect(await stateOf(page)).toEqual(before);
+  await page.keyboard.press("Escape");
+  expect(await stateOf(page)).toEqual(before);
 
-    await openByKeyboard(page, en("whatIf.moments"));
-    await page.keyboard.press("Home");
-    await page.keyboard.press("ArrowRight");
-    expect(await sliderOf(page).getAttribute("aria-valuenow")).toBe("2");
-    await page.keyboard.press("Shift+ArrowRight");
-    await captionSays(page, inOrder(EXISTS, "CONNECTIONLOSS"));
-    await page.getByRole("button", { name: "S2", exact: true }).press("Enter");
-    await captionSays(page, ifCrashes("S2", /.*OK/));
+  await openByKeyboard(page, en("whatIf.moments"));
+  await page.keyboard.press("Home");
+  await page.keyboard.press("ArrowRight");
+  expect(await sliderOf(page).getAttribute("aria-valuenow")).toBe("2");
+  await page.keyboard.press("Shift+ArrowRight");
+  await captionSays(page, inOrder(EXISTS, "CONNECTIONLOSS"));
+  await page.getByRole("button", { name: "S2", exact: true }).press("Enter");
+  await captionSays(page, ifCrashes("S2", /.*OK/));
 
-    await page.getByRole("button", { name: en("whatIf.watch") }).press("Enter");
-    await page.getByRole("button", { name: branchOfCrash("S2") }).waitFor();
-    await close();
-  },
-);
+  await page.getByRole("button", { name: en("whatIf.watch") }).press("Enter");
+  await page.getByRole("button", { name: branchOfCrash("S2") }).waitFor();
+  await close();
+});
 
 test("after a write, the leader's crash is offered at every moment", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, greeted: true });

@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
-import { test, walkthrough } from "./fixtures";
+import { test } from "./fixtures";
 import { expectAccessible, picture, SIZES, waitFor } from "./harness";
 import { button, opened } from "./reader";
 import { en, inOrder, startingWith } from "./wording";
@@ -130,43 +130,40 @@ test("an editor's draft and an exercise's answer are kept", async ({ lab }) => {
   await button(student, en("playlist.original")).waitFor();
 });
 
-walkthrough(
-  "a link keeps its title and view, and two tabs keep both their settings",
-  async ({ lab }) => {
-    const { page } = await lab.open({ calm: true, route: "#/lab" });
-    await opened(page);
-    await page.getByRole("tab", { name: en("view.logs") }).click();
-    await button(page, en("header.share")).click();
-    await page.getByLabel(en("exercise.form.title")).fill("第3讲 <b>&");
-    const link = page.getByLabel(en("share.link"));
-    await expect.poll(() => link.inputValue()).toContain("view=logs");
-    await picture(page, "work-share");
-    const other = await openTab(page, `${await link.inputValue()}。`);
-    await page.keyboard.press("Escape");
-    const expectShared = async (): Promise<void> => {
-      await other.locator("header").getByText("第3讲 <b>&").waitFor();
-      await other.getByRole("tab", { name: en("view.logs"), selected: true }).waitFor();
-    };
-    await expectShared();
+test("a link keeps its title and view, and two tabs keep both their settings", async ({ lab }) => {
+  const { page } = await lab.open({ calm: true, route: "#/lab" });
+  await opened(page);
+  await page.getByRole("tab", { name: en("view.logs") }).click();
+  await button(page, en("header.share")).click();
+  await page.getByLabel(en("exercise.form.title")).fill("第3讲 <b>&");
+  const link = page.getByLabel(en("share.link"));
+  await expect.poll(() => link.inputValue()).toContain("view=logs");
+  await picture(page, "work-share");
+  const other = await openTab(page, `${await link.inputValue()}。`);
+  await page.keyboard.press("Escape");
+  const expectShared = async (): Promise<void> => {
+    await other.locator("header").getByText("第3讲 <b>&").waitFor();
+    await other.getByRole("tab", { name: en("view.logs"), selected: true }).waitFor();
+  };
+  await expectShared();
 
-    for (const [tab, choice] of [
-      [page, en("theme.dark")],
-      [other, en("textSize.larger")],
-    ] as const) {
-      await button(tab, en("settings.title")).click();
-      await button(tab, choice).click();
-    }
-    await waitFor(other, () => window.sessionStorage.getItem("zablab.run"));
-    await reload(other);
-    await expectShared();
-    expect(await other.evaluate(() => ({ ...document.documentElement.dataset }))).toMatchObject({
-      theme: "dark",
-      textSize: "larger",
-    });
-  },
-);
+  for (const [tab, choice] of [
+    [page, en("theme.dark")],
+    [other, en("textSize.larger")],
+  ] as const) {
+    await button(tab, en("settings.title")).click();
+    await button(tab, choice).click();
+  }
+  await waitFor(other, () => window.sessionStorage.getItem("zablab.run"));
+  await reload(other);
+  await expectShared();
+  expect(await other.evaluate(() => ({ ...document.documentElement.dataset }))).toMatchObject({
+    theme: "dark",
+    textSize: "larger",
+  });
+});
 
-walkthrough("a challenge's attempt and a lesson's answer are kept", async ({ lab }) => {
+test("a challenge's attempt and a lesson's answer are kept", async ({ lab }) => {
   const { page } = await lab.open({
     hurried: true,
     calm: true,

@@ -154,12 +154,13 @@ fn command_that_fails_without_faults_is_not_blamed_on_one() {
     // With one job, the runs are numbered in order. The first three have no fault.
     let fails_if =
         |test| format!("echo >> runs; cli get / >/dev/null 2>&1; ! [ $(wc -l < runs) {test} ]");
-    for (test, expected) in [
+    let cases = [
         ("-gt 0", "FAILS WITHOUT FAULTS: 3 of 3 runs"),
         ("-eq 2", "FLAKY: 1 of 3 runs"),
         ("-gt 3", "FLAKY: "),
         ("-eq 4", "1 of 7 runs failed in this way, and 0 of 11 without faults"),
-    ] {
+    ];
+    for &(test, expected) in zablab_tests::sweep::one_of(&cases) {
         let printed = Project::new().explore(&ONE_JOB, &fails_if(test), 3);
         assert_contains(&printed, &[expected, "Recording: ", "A        getData / ->", " race "]);
         assert!(printed.contains("Tried 5 of 5") && !printed.contains("no failure"), "{printed}");

@@ -44,6 +44,13 @@ pub fn includes(index: usize) -> bool {
     !is_short() || index as u64 % PARTS == rotation() % PARTS
 }
 
+/// Returns a few slow cases of one check: all, or the one that CI's rotation selects.
+#[allow(dead_code, reason = "only the tests of real servers have such cases")]
+pub fn one_of<Case>(cases: &[Case]) -> &[Case] {
+    let index = rotation() as usize % cases.len();
+    if is_short() { &cases[index..=index] } else { cases }
+}
+
 fn window(whole: u64, parts: u64) -> Range<u64> {
     if !is_short() {
         return 0..whole;

@@ -85,9 +85,9 @@ mod tests {
         let printed = output(tree.arg("--format={p}|{f}|"))?;
         let parse = |line: &str| {
             let mut parts = line.split('|');
-            // `default` only enables other features, and `ts` only generates the page's types.
+            // `ts` only generates the page's types.
             let package = parts.next()?.to_owned();
-            let names = parts.next()?.split(',').filter(|it| !["", "default", "ts"].contains(it));
+            let names = parts.next()?.split(',').filter(|it| !["", "ts"].contains(it));
             Some((package, names.map(str::to_owned).collect()))
         };
         Ok(printed.lines().filter_map(parse).collect())
@@ -102,7 +102,9 @@ mod tests {
             let workspace = features(target, "--workspace", "normal")?;
             assert!(alone.keys().any(|package| package.starts_with("zablab-core ")));
             for (package, names) in &alone {
-                assert_eq!(Some(names), workspace.get(package), "{package} for {target}");
+                // `default` only enables other features.
+                let added = workspace[package].difference(names).find(|name| *name != "default");
+                assert_eq!(added, None, "{package} for {target}");
             }
         }
         Ok(())

@@ -64,6 +64,7 @@ usage: cargo xtask <command>
   portable   the builds and tests that also run on macOS and Windows
   test [...] run the tests that need no Java, with a sample of the longest; or the named layers,
              `all`, `rest` or `--name NAME`, which `--list` describes
+  rewrite    regenerate the recorded outputs and the generated files after an intended change
   tidy       check the repository rules that no linter covers";
 
 fn main() -> ExitCode {
@@ -98,6 +99,7 @@ fn main() -> ExitCode {
         (Some("limits"), true) => limits::limits(),
         (Some("licenses"), true) => licenses::licenses(),
         (Some("test"), _) => test::test(&rest),
+        (Some("rewrite"), true) => test::rewrite(),
         (Some("tidy"), true) => tidy::tidy(),
         (None | Some(_), _) => Err(USAGE.to_owned()),
     };
