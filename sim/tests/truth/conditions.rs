@@ -65,9 +65,9 @@ macro_rules! summaries {
             CauseSlowLink, CauseLostMessage, CauseSlowDisk, CauseOwnFsync,
             CauseHeldReads, CauseWrongId,
             CauseMemberList, CauseRemoved, CauseJointQuorum, CauseNotSynced, AwaitsJointAcks,
-            CauseNotVoting, CauseEmptyDisk, CauseBackoff, CauseNotLeading, CauseNotServing,
-            CauseClientAhead, CauseFirewall, CauseFirewalls, CauseStalledRequests, LeadsStuck,
-            LeaderIsStuck, CauseSnapshotLoad,
+            CauseNotVoting, CauseEmptyDisk, CauseAwaitsVoters, CauseBackoff, CauseNotLeading,
+            CauseNotServing, CauseClientAhead, CauseFirewall, CauseFirewalls, CauseStalledRequests,
+            LeadsStuck, LeaderIsStuck, CauseSnapshotLoad,
             CauseSnapshotReceive, CauseSnapshotWrite
         }
     };

@@ -353,6 +353,13 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
                 && now?.last_logged == Zxid::ZERO
                 && it.candidate() != Some(sid)
         }
+        S::CauseAwaitsVoters { ref group } => {
+            is_looking
+                && now?.epochs.current.0 == 0
+                && all(group, |voter| {
+                    now.is_some_and(|own| own.tally.iter().all(|it| it.voter != voter))
+                })
+        }
         S::CauseNotLeading => !leads,
         S::CauseNotServing { ref group } => all(group, |sid| !serves(sid)),
         S::CauseClientAhead { zxid, .. } => now?.last_processed < zxid,

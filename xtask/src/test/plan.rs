@@ -11,7 +11,7 @@ use crate::wasm::Profile;
 use crate::{bindgen, install, page, tidy, upgrade, wasm};
 
 /// The name and description of each layer.
-pub const LAYERS: [(&str, &str); 13] = [
+pub const LAYERS: [(&str, &str); 14] = [
     ("unit", "Rust tests of the core, the server and the tools; doctests and examples"),
     ("sim", "simulator tests, scenario scripts and the fuzzer"),
     ("wasm", "the WebAssembly bindings and the page's model, in Node"),
@@ -25,11 +25,12 @@ pub const LAYERS: [(&str, &str); 13] = [
     ("upgrade", "a rolling upgrade from the previous release, which is built from the history"),
     ("zookeeper", "what the manual says about ZooKeeper 3.9.5"),
     ("containers", "the image and Compose files under Podman; needs root"),
+    ("hosts", "`zablab watch` on three network namespaces; needs root and Java"),
 ];
 /// How many of the first [`LAYERS`] run by default.
 pub const DEFAULT_LAYERS: usize = 5;
 /// The layers that are too long for CI. `all` includes them.
-pub const LONG_LAYERS: [&str; 3] = ["upgrade", "zookeeper", "containers"];
+pub const LONG_LAYERS: [&str; 4] = ["upgrade", "zookeeper", "containers", "hosts"];
 
 /// Every task, after its prerequisites. Earlier tasks start first, so the longest ones lead.
 pub const TASKS: &[Task] = &[
@@ -99,6 +100,12 @@ pub const TASKS: &[Task] = &[
         "containers",
         &["build", "bundle", "podman"],
         containers::test,
+    )),
+    after_interop(task(
+        "hosts",
+        "hosts",
+        &["build", "bundle", "chromium", "clients", "sandbox"],
+        hosts,
     )),
     after_interop(sampled(task(
         "browser",
@@ -180,6 +187,15 @@ fn size(context: &mut Context) -> Result {
 fn browser(context: &mut Context) -> Result {
     let mut tests = npm("test:browser");
     tests.env("ZABLAB", rust::server_binary()?).env("ZABLAB_PAGE", page::output_dir(context.page));
+    context.run_tests([tests])
+}
+
+/// Runs the browser tests that create a network namespace for each server, within one of their own.
+fn hosts(context: &mut Context) -> Result {
+    let mut tests = Command::new("unshare");
+    tests.args(["--net", "npm", "run", "--silent", "test:hosts"]).current_dir(root().join("www"));
+    tests.env("ZABLAB", rust::server_binary()?).env("ZABLAB_PAGE", page::output_dir(context.page));
+    tests.env("ZK_JARS", install::zookeeper_class_path()?).env("NO_COLOR", "1");
     context.run_tests([tests])
 }
 

@@ -519,6 +519,7 @@ sentences! {
         CauseNotSynced { group: Group } = "cause.notSynced", Major, Skipped;
         CauseNotVoting { group: Group } = "cause.notVoting", Major, Skipped;
         CauseEmptyDisk = "cause.emptyDisk", Major, Skipped;
+        CauseAwaitsVoters { group: Group } = "cause.awaitsVoters", Major, Skipped;
         CauseBackoff = "cause.backoff", Major, Skipped;
         CauseNotLeading = "cause.notLeading", Major, Skipped;
         CauseNotServing { group: Group } = "cause.notServing", Major, Skipped;

@@ -4,7 +4,7 @@
 
 use zablab_core::process::PortKind;
 use zablab_core::trace::{Phase, Role};
-use zablab_core::types::{ServerId, Zxid};
+use zablab_core::types::{Epoch, ServerId, Zxid};
 
 use super::obstacles::Obstacles;
 use super::quorum_rule::has_equal_votes;
@@ -124,6 +124,13 @@ fn explain_looking(sid: ServerId, up: &ServerState, obstacles: &mut Obstacles<'_
     let established = if obstacles.ensemble.available { obstacles.ensemble.leader } else { None };
     let leader = established.or_else(|| reachable.iter().copied().find(|it| scene.is_leader(*it)));
 
+    // An empty voter does not vote until it has heard from these.
+    let awaited_by = |voter| {
+        let mut awaited = awaited_voters(scene, voter);
+        awaited.retain(|it| !reachable.contains(it));
+        awaited
+    };
+
     // The server needs a quorum that votes, or one that reports the same leader.
     let suffices = |servers: &[ServerId]| {
         [None, leader].into_iter().any(|leader| {
@@ -132,6 +139,7 @@ fn explain_looking(sid: ServerId, up: &ServerState, obstacles: &mut Obstacles<'_
                 scene.up(*it).is_some_and(|up| up.leader == leader)
                     && !scene.is_settling_slowly(*it)
                     && !is_empty_voter(scene, *it)
+                    && awaited_by(*it).is_empty()
             });
             agreeing.extend(leader.filter(|it| !servers.contains(it)));
             is_enough(&agreeing)
@@ -171,6 +179,12 @@ fn explain_looking(sid: ServerId, up: &ServerState, obstacles: &mut Obstacles<'_
                 }
                 if leader.is_none() && is_empty_voter(scene, voter) {
                     obstacles.add(Sentence::CauseEmptyDisk.at(Host::Server(voter)), None);
+                }
+                let awaited = awaited_by(voter);
+                if leader.is_none() && !awaited.is_empty() {
+                    let group = scene.group(&|it| awaited.contains(&it));
+                    let sentence = Sentence::CauseAwaitsVoters { group };
+                    obstacles.add(sentence.at(Host::Server(voter)), None);
                 }
             } else if is_slowed {
                 obstacles.add_link_quality(host, Host::Server(voter));
@@ -244,6 +258,16 @@ fn is_empty_voter(scene: &StepContext<'_>, sid: ServerId) -> bool {
         && scene.role(sid) == Some(Role::Looking)
         && scene.up(sid).is_some_and(|up| up.last_logged == Zxid::ZERO)
         && scene.vote(sid).is_none_or(|vote| !vote.leader.is_valid())
+}
+
+/// Returns the voters for which a LOOKING server waits, because it may have lost its data.
+fn awaited_voters(scene: &StepContext<'_>, sid: ServerId) -> Vec<ServerId> {
+    let may_wait = scene.role(sid) == Some(Role::Looking)
+        && scene.up(sid).is_some_and(|up| up.epochs.current == Epoch(0));
+    if !may_wait {
+        return Vec::new();
+    }
+    scene.world.view(sid).map_or(Vec::new(), |view| view.awaited_voters)
 }
 
 /// Says which votes a LOOKING server has, and whether more can arrive. `can_be_completed` is

@@ -55,7 +55,7 @@
 <style>
   .lanes {
     display: grid;
-    grid-template-columns: fit-content(30%) minmax(0, 1fr);
+    grid-template-columns: minmax(0, max-content) minmax(70%, 1fr);
     align-items: center;
     gap: 0.125rem 0.5rem;
     max-height: 35dvh;
