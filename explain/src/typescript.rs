@@ -1,5 +1,9 @@
 //! Generates the page's declarations of the reader's results.
 
+#[path = "../../cli-common/src/testing/pinned.rs"]
+#[allow(dead_code, unreachable_pub, reason = "the file belongs to another crate")]
+mod pinned;
+
 use std::collections::BTreeMap;
 
 use ts_rs::{Config, TS, TypeVisitor};
@@ -38,5 +42,5 @@ fn the_types_of_the_page_are_pinned() {
     declarations.visit::<Row>();
     declarations.visit::<Moment>();
     let fresh = HEADER.to_owned() + &String::from_iter(declarations.0.into_values());
-    zablab_cli::testing::pinned::check_file(PATH, &fresh);
+    pinned::check_file(PATH, &fresh);
 }

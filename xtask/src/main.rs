@@ -1,6 +1,6 @@
 //! The repository's build, test and release commands.
 //!
-//! This crate has only one small dependency, so that the first command in a fresh clone starts at once.
+//! This crate has one small dependency, so that the first command in a fresh clone starts at once.
 #![forbid(unsafe_code)]
 
 mod apt;

@@ -1,6 +1,7 @@
 //! Compares what a test has produced with the file that pins it. `REWRITE=1` updates the file.
 //!
-//! The core's tests include this file by its path, because this crate depends on the core.
+//! The tests of the core and of the log reader, which do not depend on this crate, include this
+//! file by its path.
 
 use std::fs::{self, File};
 use std::io::{Read, Seek, Write};

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use super::servers::{DISORDER_MS, LOGS_MAX, MIXED_LOG};
+use super::logs::{DISORDER_MS, LOGS_MAX, MIXED_LOG};
 use crate::event::{Event, Fact, Sid};
 use crate::kinds::Kind;
 

@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 
 use super::clients::{self, Clients};
 use super::entry::{ENTRY_LEN_MAX, Entry};
+use super::logs::{DISORDER_MS, MIXED_LOG};
 use super::notices::{OWN_ERROR, OWN_EXIT, OWN_WARNING};
-use super::servers::{DISORDER_MS, MIXED_LOG};
 use super::text::shorten;
 use super::unrecognized::{Counter, kind_of};
 use super::{forms, layout, senders};

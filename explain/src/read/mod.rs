@@ -7,6 +7,7 @@ mod entries;
 mod entry;
 mod forms;
 mod layout;
+mod logs;
 mod notices;
 mod pattern;
 mod reversed;
@@ -21,8 +22,8 @@ mod zip;
 use std::io::{self, BufRead, Read};
 
 use self::entries::Entries;
+pub(crate) use self::logs::MIXED_LOG;
 use self::reversed::Reversed;
-pub(crate) use self::servers::MIXED_LOG;
 pub use self::skipped::{SkipReason, Skipped};
 pub(crate) use self::text::Lines;
 use self::unpack::Unpacked;

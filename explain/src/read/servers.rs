@@ -3,13 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::copies;
+use super::logs::{DISORDER_MS, LOGS_MAX, MIXED_LOG};
 use crate::event::{Event, Fact, Sid};
-
-/// Holds the lines that may come from different servers. Each of them is explained on its own.
-pub(crate) const MIXED_LOG: u32 = 0;
-/// Threads write their lines slightly out of order.
-pub(super) const DISORDER_MS: i64 = 2000;
-pub(super) const LOGS_MAX: usize = 40;
 
 /// The events of one server in one section.
 #[derive(Default)]

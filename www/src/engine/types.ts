@@ -2767,6 +2767,7 @@ export const SENTENCES = {
   "cause.notSynced": ["Situation", {servers: "hosts", count: "number"}],
   "cause.notVoting": ["Situation", {servers: "hosts", count: "number"}],
   "cause.emptyDisk": ["Situation", {}],
+  "cause.awaitsVoters": ["Situation", {servers: "hosts", count: "number"}],
   "cause.backoff": ["Situation", {}],
   "cause.notLeading": ["Situation", {}],
   "cause.notServing": ["Situation", {servers: "hosts", count: "number"}],

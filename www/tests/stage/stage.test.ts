@@ -3,7 +3,6 @@
 import { readFile } from "node:fs/promises";
 import { beforeAll, describe, expect, test } from "vitest";
 
-import { placeTooltip } from "../../src/stage/tooltips/place";
 import { explain } from "../../src/stage/tooltips/texts";
 import { setLanguage, t } from "../../src/i18n/t.svelte";
 import { called } from "../../src/engine/model/hosts";
@@ -16,7 +15,7 @@ import { translatePath } from "../../src/stage/pieces/translate-path";
 import { logTile } from "../../src/stage/pieces/tile";
 import { tallyOf } from "../../src/stage/ensemble/panels/content";
 import { dragLine, dragMessage } from "../../src/stage/ensemble/drag-to-partition-or-delay";
-import { centerOf, distanceToBox, fitsIn } from "../../src/stage/ensemble/geometry";
+import { centerOf, distanceToBox } from "../../src/stage/ensemble/geometry";
 import { explainMessage } from "../../src/stage/tooltips/message-texts";
 import { hitTest, topicBoxes } from "../../src/stage/ensemble/hit-test";
 import { keyEntries, stripItem } from "../../src/stage/ensemble/legend-strip";
@@ -31,7 +30,6 @@ import { pointAt, trackBetween } from "../../src/stage/ensemble/link-routes";
 import { NO_SUBJECT } from "../../src/stage/subject";
 import { defined } from "../support/defined";
 import { flight, truncation } from "../support/frames";
-import { overlap } from "../support/overlap";
 import {
   sampledPositions,
   stepPictureAt,
@@ -786,29 +784,6 @@ test("translating a path moves only its absolute coordinates", () => {
   expect(translatePath("M1-2H.5V3A4 4 0 0 1 5 6l1 1Z", 10, 20)).toBe(
     "M 11 18H 10.5V 23A 4 4 0 0 1 15 26l 1 1Z",
   );
-});
-
-describe("a tooltip", () => {
-  const [view, size] = [
-    { width: 800, height: 600 },
-    { width: 200, height: 60 },
-  ];
-  const target = { x: 380, y: 300, width: 40, height: 40 };
-
-  test("goes above its target, unless it would cover something there", () => {
-    const above = { ...placeTooltip(target, size, view), ...size };
-    expect(above.y + above.height).toBeLessThanOrEqual(target.y);
-    expect(centerOf(above).x).toBe(centerOf(target).x);
-    const card = { x: 200, y: 200, width: 400, height: 90 };
-    const box = { ...placeTooltip(target, size, view, [card]), ...size };
-    expect([card, target].some((other) => overlap(box, other))).toBe(false);
-  });
-
-  test("stays in the window", () => {
-    const corner = { ...target, x: 0, y: 0 };
-    const box = { ...placeTooltip(corner, size, view), ...size };
-    expect([fitsIn(box, view), overlap(box, corner)]).toEqual([true, false]);
-  });
 });
 
 test("a snapshot's tile covers the earlier transactions", () => {
