@@ -34,15 +34,22 @@ function explain(files: Buffer[]): LogReport {
   return reader.finish();
 }
 
+const NOTICE = /^([a-z]\S*)(.*?)\| (.+)/gm;
+/** A notice with the flag `own` applies only to a line in the format of Zablab's server. */
+const OWN_HEADER = "2031-01-02T03:04:05.000000Z  INFO ";
+
 /** Each row of the table of notices, with a log that has only its line. */
-const notices = [...String(read("src/read/notices.txt")).matchAll(/^([a-z]\S*).*?\| (.+)/gm)].map(
-  ([, topic = "", pattern = ""]) => {
-    const line = pattern
+const notices = [...String(read("src/read/notices.txt")).matchAll(NOTICE)].map(
+  ([, topic = "", flags = "", pattern = ""]) => {
+    const text = pattern
       .replace(/^at /, "at org.apache.zookeeper.server.")
       .replace("{word}", "leader")
       .replace("{role}", "LOOKING")
-      .replace(/\{\w+\}|\*/g, "7 ")
+      .replace("{servers}", "server 7")
+      .replace(/\{\w+\}(?! )|\*/g, "7 ")
+      .replace(/\{\w+\}/g, "7")
       .replace(/\$$/, "");
+    const line = flags.split(" ").includes("own") ? OWN_HEADER + text : text;
     return { topic, line, report: explain([Buffer.from("ZooKeeper"), Buffer.from(line)]) };
   },
 );
