@@ -27,7 +27,7 @@ async function openDraft(lab: Lab, route: string): Promise<[Page, () => void]> {
 const notice = (page: Page) => page.getByRole("status").getByText(en("draft.building"));
 
 test("the log reader says that it is being built, and then appears", async ({ lab }) => {
-  const [page, complete] = await openDraft(lab, "#/logs");
+  const [page, complete] = await openDraft(lab, "#/real/logs");
   await notice(page).waitFor();
   expect(await page.locator("main.reader").count()).toBe(0);
 

@@ -45,8 +45,12 @@ test("the page follows a failover, offers no change, and simulates the ensemble"
   const first = (await ensemble.status()).leader ?? 0;
 
   await serverIn(page, first, "watch.state.leader").click();
-  await page.keyboard.press("x");
-  await page.getByText(say("actions.notice.watched")).waitFor();
+  // The shortcuts load after the stage.
+  const noticesAfterCrashKey = async (): Promise<number> => {
+    await page.keyboard.press("x");
+    return page.getByText(say("actions.notice.watched")).count();
+  };
+  await expect.poll(noticesAfterCrashKey).toBeGreaterThan(0);
   expect(await button(say("action.real.crash")).count()).toBe(0);
   expect(await button(say("actions.faults")).count()).toBe(0);
 
