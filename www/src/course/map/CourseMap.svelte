@@ -1,6 +1,8 @@
 <!-- The course map: the one thing to do next, the other routes, and the chapters of a path. -->
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
+  import { isDraft } from "../../ui/draft";
+  import LazyComponent from "../../ui/LazyComponent.svelte";
   import { SECTIONS } from "../../ui/navigation";
   import { isStudentCopy } from "../../ui/single-file";
   import { CHAPTERS } from "../lesson/catalogue";
@@ -47,6 +49,7 @@
   <h1 class="visually-hidden">{t("nav.map")}</h1>
   {#if tour}
     <TourBanner card={tour} href={storyAddress(TOUR)} action={tourAction} />
+    {#if isDraft()}<LazyComponent load={() => import("../../ui/StillBuilding.svelte")} />{/if}
   {:else}
     <ActivityCard activity={next} />
   {/if}
