@@ -6,7 +6,7 @@ import { runUntil } from "./clock";
 import { test } from "./fixtures";
 import { SIZES } from "./harness";
 import { clipped } from "./longer";
-import { en, inOrder } from "./wording";
+import { anyOf, en, inOrder } from "./wording";
 
 const PINK = en("door.color.pink");
 const LIME = en("door.color.lime");
@@ -66,5 +66,7 @@ test("a finger cuts the network", async ({ lab }) => {
   ] as const)
     await session.send("Input.dispatchTouchEvent", { type, touchPoints: [{ x, y }] });
   await session.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
-  await says(page, en.family("door.leaderCutOff", { leader: 3 }));
+  // The first sentence lasts only until the others have a new leader.
+  const duringElection = en.family("door.leaderCutOff", { leader: 3 });
+  await says(page, anyOf(duringElection, en.like("door.oneCutOff", { server: 3 })));
 });
