@@ -6,7 +6,7 @@
 //! | Word | Stands for |
 //! | --- | --- |
 //! | `A`, `B` | Two servers |
-//! | `C` | Any client, each time anew |
+//! | `C` | Any client, drawn again each time |
 //! | `X` | A client or proposer, the same in all lines of the choice |
 //! | `T` | A duration |
 //!

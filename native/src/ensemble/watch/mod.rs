@@ -43,7 +43,7 @@ srvr, which it sends to each server twice a second. TLS and SASL are set as for 
 The lab is served only on this computer. Open the address on the last line of the output.";
 
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
-/// How soon a server that has not told its id is asked again.
+/// How soon a server that has not reported its id is asked again.
 const IDENTIFY_RETRY: Duration = Duration::from_secs(10);
 /// How often the leader is asked for the member list, which `reconfig` can change.
 const MEMBERS_INTERVAL: Duration = Duration::from_secs(60);
@@ -100,7 +100,7 @@ struct Serving {
 ///
 /// # Errors
 /// The arguments are invalid, there is no web UI, its port is in use, or a server refuses the
-/// credentials. A server that does not answer is no error.
+/// credentials. A server that does not answer is not an error.
 pub fn watch(args: WatchArgs) -> Result<(), Failure> {
     let target = match as_server_list(&args.target) {
         Some(list) => Target::from_server_list(list, args.survey)?,
@@ -184,7 +184,7 @@ impl Watcher {
             } else if is_due && identifying.as_ref().is_none_or(|task| task.is_finished()) {
                 identified_state = answer.state;
                 identified_at = Instant::now();
-                // A session can take as long as an election, during which the polls must go on.
+                // A session can take as long as an election, during which the polls must continue.
                 let watcher = Arc::clone(&self);
                 let identify = async move { watcher.survey.identify(server).await };
                 identifying = Some(tokio::spawn(identify));

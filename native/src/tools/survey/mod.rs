@@ -91,7 +91,7 @@ impl Survey {
         found.login_error = identity.login_error;
     }
 
-    /// Returns whether a server has told its id.
+    /// Returns whether a server has reported its id.
     pub fn has_id(&self, server: usize) -> bool {
         self.findings().servers[server].id.is_some()
     }

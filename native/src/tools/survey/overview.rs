@@ -130,14 +130,14 @@ impl Server {
     }
 }
 
-/// A server that has not told its id has that of the only member with its address.
+/// A server that has not reported its id has that of the only member with its address.
 fn id_of(
     address: &HostPort,
     found: &ServerFindings,
     addresses: &[HostPort],
     findings: &Findings,
 ) -> Option<ServerId> {
-    // A standalone server reports an id that nobody has configured.
+    // A standalone server reports an id that is not configured.
     if found.answer.state == State::Standalone {
         return None;
     }

@@ -146,7 +146,7 @@ fn verdict(overview: &Overview) -> String {
                                     its own data. Check the server.N lines of its zoo.cfg."
             .into(),
         Verdict::Unknown => {
-            "Cannot tell whether a quorum serves: list the other servers too.".into()
+            "Cannot determine whether a quorum serves: list the other servers too.".into()
         }
     }
 }
